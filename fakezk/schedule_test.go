@@ -12,6 +12,7 @@ import (
 
 	"lockstep/fakezk"
 	"lockstep/fakezk/zkcore"
+	"lockstep/internal/repotest/tier"
 	"lockstep/sim"
 	"lockstep/trace"
 	"lockstep/trace/fault"
@@ -19,8 +20,8 @@ import (
 )
 
 var (
-	schedules = flag.Int("fakezk.schedules", 100, "random schedules of whole ensembles to run")
-	firstSeed = flag.Uint64("fakezk.seed", 1, "seed of the first schedule")
+	schedules = flag.Int("fakezk.schedules", 0, "random schedules of whole ensembles to run, or 0 for a sample")
+	firstSeed = flag.Int("fakezk.seed", 1, "seed of the first schedule")
 	pause     = flag.Duration("fakezk.pause", 20*time.Millisecond, "how long a client sleeps after each write")
 )
 
@@ -194,8 +195,9 @@ func (s *schedule) earlyExpiries() []string {
 //	go test ./fakezk -run TestRandomFaultSchedules -timeout 1h -fakezk.schedules 100000
 func TestRandomFaultSchedules(t *testing.T) {
 	created := 0
-	for seed := *firstSeed; seed < *firstSeed+uint64(*schedules); seed++ {
-		s, err := newSchedule(seed)
+	seeds := scheduleSeeds(t)
+	for _, seed := range seeds {
+		s, err := newSchedule(uint64(seed))
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -217,5 +219,13 @@ func TestRandomFaultSchedules(t *testing.T) {
 		}
 		s.w.Close()
 	}
-	t.Logf("%d schedules, %d acknowledged writes", *schedules, created)
+	t.Logf("%d schedules, %d acknowledged writes", len(seeds), created)
+}
+
+// scheduleSeeds returns the seeds of the schedules to run.
+func scheduleSeeds(t *testing.T) []int {
+	if *schedules == 0 {
+		return tier.Sample(t, 15, tier.Range(*firstSeed, *firstSeed+99), "schedules")
+	}
+	return tier.Range(*firstSeed, *firstSeed+*schedules-1)
 }

@@ -12,7 +12,7 @@ import (
 // A lesson's expectations hold for each combination of its parameters' bounds and defaults.
 func TestLessonsPassAtBoundaries(t *testing.T) {
 	tier.Slow(t)
-	for _, name := range Names() {
+	for _, name := range sampleLessons(t) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			s, err := Lesson(name)

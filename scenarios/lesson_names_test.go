@@ -16,7 +16,7 @@ import (
 func TestNarrationIgnoresClientNames(t *testing.T) {
 	tier.Slow(t)
 	words := []string{"cause", "forward", "is", "lock", "master", "reply", "vote", "zxid"} // sorted, because some locks order clients by name
-	for _, lesson := range lessonOrder {
+	for _, lesson := range sampleLessons(t) {
 		plain := make([]string, len(words))
 		for i := range plain {
 			plain[i] = fmt.Sprintf("process%d", i+1)

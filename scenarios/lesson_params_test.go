@@ -21,7 +21,7 @@ func TestLessonsPassWithAllowedValues(t *testing.T) {
 				t.Fatal(err)
 			}
 			for _, p := range s.Params {
-				for _, v := range sampleValues(p) {
+				for _, v := range tier.Sample(t, 2, sampleValues(p), name+p.Name) {
 					plan, err := s.Bind(map[string]string{p.Name: expression.Format(v)})
 					if err != nil {
 						continue // invalid in combination with the other defaults

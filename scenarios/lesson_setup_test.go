@@ -1,6 +1,7 @@
 package scenarios
 
 import (
+	"fmt"
 	"maps"
 	"slices"
 	"strings"
@@ -27,7 +28,7 @@ func TestLessonsHoldInEverySetup(t *testing.T) {
 			for _, clients := range clientCounts(t, s) {
 				// The timeout and the servers must not change what the lesson says or what the right answer is.
 				usual := recordScenario(t, s, clients)
-				for _, values := range setups(t, s, clients) {
+				for _, values := range tier.Sample(t, 2, setups(t, s, clients), fmt.Sprint(name, clients)) {
 					checkSetup(t, recordScenario(t, s, values), usual)
 				}
 			}

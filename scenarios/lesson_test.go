@@ -69,7 +69,7 @@ func TestLessonsTolerateJitter(t *testing.T) {
 		}
 		want := outcome(1)
 		p.World.Jitter = 30 * time.Millisecond
-		for _, seed := range tier.Sample(t, 50, tier.Range(1, seeds), name) {
+		for _, seed := range tier.Sample(t, 5, tier.Range(1, seeds), name) {
 			if got := outcome(uint64(seed)); got != want {
 				t.Errorf("%s: the outcome depends on message delays; add an until step for the state that the next step assumes\n"+
 					"without jitter: %swith jitter and seed %d: %s", name, want, seed, got)

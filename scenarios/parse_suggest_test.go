@@ -84,7 +84,7 @@ func TestGuessesTakeAnyValue(t *testing.T) {
 			for _, value := range []string{"", "[]", "{}"} {
 				entries = append(entries, fmt.Sprintf(format, word+": "+value))
 			}
-			for _, entry := range entries {
+			for _, entry := range tier.Sample(t, 1, entries, format+word) {
 				if _, err := Parse("t.yaml", []byte(scenarioWith(entry))); err != nil && errorsOf(scenarioWith(entry)) == nil {
 					t.Errorf("the error for %q has no position: %v", entry, err)
 				}

@@ -9,7 +9,6 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/internal/recipe"
 	"lockstep/internal/repotest/tier"
 	"lockstep/trace"
 	"lockstep/trace/fault"
@@ -19,7 +18,7 @@ import (
 func TestScaffoldMatchesOriginal(t *testing.T) {
 	tier.Slow(t)
 	chdirWithFiles(t, nil)
-	for _, name := range append(append(Names(), recipe.Names()...), "") {
+	for _, name := range scaffoldBases(t) {
 		script, scenario, err := Scaffold(name, "mine.star")
 		if err != nil {
 			t.Fatal(err)

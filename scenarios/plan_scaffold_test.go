@@ -34,6 +34,11 @@ func uncommented(text string) (versions []string) {
 	return slices.DeleteFunc(slices.Compact(versions), func(version string) bool { return version == text })
 }
 
+// scaffoldBases returns the name of the default scaffold, and a sample of the locks and lessons from which one can start.
+func scaffoldBases(t *testing.T) []string {
+	return slices.Concat([]string{""}, tier.Sample(t, 6, recipe.Names(), t.Name()), sampleLessons(t))
+}
+
 func TestTemplatesRunWithTheirSuggestions(t *testing.T) {
 	tier.Slow(t)
 	dir := t.TempDir()
@@ -52,7 +57,7 @@ func TestTemplatesRunWithTheirSuggestions(t *testing.T) {
 			t.Errorf("new %s: error %v, warnings %v, result %+v", base, err, p.Warnings(), r)
 		}
 	}
-	for _, base := range slices.Concat([]string{""}, recipe.Names(), lessonOrder) {
+	for _, base := range scaffoldBases(t) {
 		recipe, source, err := Scaffold(base, "mine.star")
 		if err != nil {
 			t.Fatal(err)

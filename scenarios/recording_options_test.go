@@ -145,7 +145,7 @@ func TestServerStatus(t *testing.T) {
 // No description of an option has an unfilled placeholder, in any lesson.
 func TestOptionsHaveNoPlaceholders(t *testing.T) {
 	tier.Slow(t)
-	for _, name := range Names() {
+	for _, name := range sampleLessons(t) {
 		r := recordLesson(t, name, nil)
 		for _, step := range r.Steps() {
 			at := step.End

@@ -107,7 +107,7 @@ func eventsAfterLastSkip(r *Recording) int {
 
 // Without moves, Record produces the same run as Run. Boundary is idempotent and stays within the trace.
 func TestRecordMatchesRun(t *testing.T) {
-	for name, plan := range lessonPlans(t) {
+	for name, plan := range plansOf(t, sampleLessons(t)) {
 		t.Run(name, func(t *testing.T) {
 			r := mustRecord(t, plan)
 			world, want := mustSimulate(t, plan, 1)

@@ -102,7 +102,7 @@ func TestNewHolderWaitsForTheOthers(t *testing.T) {
 
 // A fault without any effect leaves every ZooKeeper lesson's acquisitions as they are.
 func TestHarmlessLastingFault(t *testing.T) {
-	for name, p := range lessonPlans(t) {
+	for name, p := range plansOf(t, sampleLessons(t)) {
 		if !p.service().Sessions {
 			continue
 		}

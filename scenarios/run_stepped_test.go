@@ -13,10 +13,12 @@ import (
 	"lockstep/trace"
 )
 
-// lessonPlans returns a plan for each lesson, and another named NAME-fixed for each lesson with the parameter "fixed".
-func lessonPlans(t testing.TB) map[string]*Plan {
+func lessonPlans(t testing.TB) map[string]*Plan { return plansOf(t, Names()) }
+
+// plansOf returns a plan for each of the lessons, and another named NAME-fixed for each with the parameter "fixed".
+func plansOf(t testing.TB, lessons []string) map[string]*Plan {
 	plans := map[string]*Plan{}
-	for _, name := range Names() {
+	for _, name := range lessons {
 		plans[name] = lessonPlan(t, name, nil)
 		if slices.ContainsFunc(plans[name].Scenario.Params, func(p Param) bool { return p.Name == "fixed" }) {
 			plans[name+"-fixed"] = lessonPlan(t, name, map[string]string{"fixed": "true"})
@@ -65,7 +67,7 @@ const allSteps = -1
 // Stepping through a steppedRun produces the same run as Run.
 func TestPlayMatchesRun(t *testing.T) {
 	tier.Slow(t)
-	for name, plan := range lessonPlans(t) {
+	for name, plan := range plansOf(t, sampleLessons(t)) {
 		t.Run(name, func(t *testing.T) {
 			stepped := startSteppedRun(t, plan)
 			takeSteps(t, stepped, allSteps)
@@ -85,7 +87,7 @@ func TestPlayMatchesRun(t *testing.T) {
 // Closing a steppedRun at any step leaves no goroutines behind.
 func TestCloseLeaksNoGoroutines(t *testing.T) {
 	before := runtime.NumGoroutine()
-	for _, plan := range lessonPlans(t) {
+	for _, plan := range plansOf(t, sampleLessons(t)) {
 		for _, at := range []int{0, 1, 7, 50, allSteps} {
 			stepped, err := newSteppedRun(plan.Setup(1, true), plan)
 			if err != nil {
@@ -103,7 +105,7 @@ func TestCloseLeaksNoGoroutines(t *testing.T) {
 // A cursor reaches the same state at each event, regardless of the direction from which it arrives.
 func TestSeekToAnyEvent(t *testing.T) {
 	tier.Slow(t)
-	for name, plan := range lessonPlans(t) {
+	for name, plan := range plansOf(t, sampleLessons(t)) {
 		t.Run(name, func(t *testing.T) {
 			stepped := startSteppedRun(t, plan)
 			takeSteps(t, stepped, allSteps)

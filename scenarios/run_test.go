@@ -131,7 +131,7 @@ func TestRequestCountFormulas(t *testing.T) {
 
 // A run that does not keep its events has the same result.
 func TestDiscardingEventsPreservesResult(t *testing.T) {
-	for name, plan := range lessonPlans(t) {
+	for name, plan := range plansOf(t, sampleLessons(t)) {
 		_, want := mustSimulate(t, plan, 1)
 		w, err := Simulate(plan.Setup(1, false))
 		if err != nil {

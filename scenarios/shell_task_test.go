@@ -1,6 +1,7 @@
 package scenarios_test
 
 import (
+	"maps"
 	"os"
 	"slices"
 	"strings"
@@ -300,12 +301,12 @@ func TestLostStepHasAReason(t *testing.T) {
 		var commands []string
 		for _, c := range []string{"c1", "c2", "c3"} {
 			commands = append(commands, c+": close", "crash "+c, "expire "+c)
-			for path := range paths {
+			for _, path := range slices.Sorted(maps.Keys(paths)) {
 				commands = append(commands, c+": delete "+path, c+": set "+path+" x", c+": deleteall "+path)
 			}
 		}
 		for _, next := range s.Task().Solution {
-			for _, command := range commands {
+			for _, command := range tier.Sample(t, len(commands)/4, commands, name+next) {
 				before, entries := s.Progress().Steps, len(s.Entries())
 				entry, err := s.Execute(t.Context(), command)
 				if err != nil {

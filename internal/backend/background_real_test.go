@@ -22,9 +22,19 @@ import (
 // liveTimeout bounds the polling loops in this file. It is far longer than they need, even on a busy machine.
 const liveTimeout = 2 * time.Minute
 
-// A run on real servers can be observed while it runs. Each snapshot is a prefix of the complete run.
-func TestLiveSnapshotsArePrefixes(t *testing.T) {
+// These tests share a server, on which each run has a znode of its own.
+func TestRunsOnRealServer(t *testing.T) {
 	e := testserver.ZooKeeper(t, ensemble.Config{Servers: 1, TickTime: 500 * time.Millisecond})
+	t.Run("LiveSnapshotsArePrefixes", func(t *testing.T) { testLiveSnapshotsArePrefixes(t, e) })
+	t.Run("LiveStop", func(t *testing.T) { testLiveStop(t, e) })
+	t.Run("LiveQuestions", func(t *testing.T) { testLiveQuestions(t, e) })
+	t.Run("ServerReportsInTrace", func(t *testing.T) { testServerReportsInTrace(t, e) })
+	t.Run("GiveUpOnRealServers", func(t *testing.T) { testGiveUpOnRealServers(t, e) })
+	t.Run("SavedRealRun", func(t *testing.T) { testSavedRealRun(t, e) })
+}
+
+// A run on real servers can be observed while it runs. Each snapshot is a prefix of the complete run.
+func testLiveSnapshotsArePrefixes(t *testing.T, e *ensemble.Ensemble) {
 	p := bindLesson(t, "queue", map[string]string{"n": "5"})
 	w := newRealBackend(t, p, e)
 	live := scenarios.RunInBackground(t.Context(), p, w, 1)
@@ -70,8 +80,7 @@ func TestLiveSnapshotsArePrefixes(t *testing.T) {
 }
 
 // An interrupted run keeps its events so far and reports the interruption.
-func TestLiveStop(t *testing.T) {
-	e := testserver.ZooKeeper(t, ensemble.Config{Servers: 1, TickTime: 500 * time.Millisecond})
+func testLiveStop(t *testing.T, e *ensemble.Ensemble) {
 	// The long wait ensures that the run cannot end before it is stopped.
 	const src = "title: T\nchapter: C\ngoal: G\nlock: queue\nprocesses: 1\nscript: [start: c1, until: c1 holds, wait: 1h]\n"
 	s, err := scenarios.Parse("wait.yaml", []byte(src))
@@ -107,8 +116,7 @@ func TestLiveStop(t *testing.T) {
 }
 
 // A snapshot has the questions so far, and only the answers that the run has revealed.
-func TestLiveQuestions(t *testing.T) {
-	e := testserver.ZooKeeper(t, ensemble.Config{Servers: 1, TickTime: 500 * time.Millisecond})
+func testLiveQuestions(t *testing.T, e *ensemble.Ensemble) {
 	s, err := scenarios.Parse("ask.yaml", []byte(`
 title: T
 lock: queue
@@ -188,8 +196,7 @@ func newRealBackend(t *testing.T, p *scenarios.Plan, e *ensemble.Ensemble) *real
 }
 
 // The servers' status reports appear in the trace without counting as lock traffic.
-func TestServerReportsInTrace(t *testing.T) {
-	e := testserver.ZooKeeper(t, ensemble.Config{Servers: 1, TickTime: 500 * time.Millisecond})
+func testServerReportsInTrace(t *testing.T, e *ensemble.Ensemble) {
 	p := bindLesson(t, "queue", map[string]string{"n": "2"})
 	w := newRealBackend(t, p, e)
 	result, err := scenarios.Run(t.Context(), p, w, 1)

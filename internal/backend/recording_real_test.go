@@ -6,17 +6,15 @@ import (
 	"reflect"
 	"slices"
 	"testing"
-	"time"
 
 	"lockstep/internal/analysis/fact"
-	"lockstep/internal/repotest/testserver"
 	"lockstep/realzk/ensemble"
 	"lockstep/scenarios"
 	"lockstep/trace"
 )
 
 // A waiter can be told to give up, and narration tells that order from a timeout.
-func TestGiveUpOnRealServers(t *testing.T) {
+func testGiveUpOnRealServers(t *testing.T, e *ensemble.Ensemble) {
 	s, err := scenarios.Parse("give-up.yaml", []byte(`
 title: T
 chapter: C
@@ -36,7 +34,6 @@ expect: ['acquired == ["c1", "c3"]']
 	if err != nil {
 		t.Fatal(err)
 	}
-	e := testserver.ZooKeeper(t, ensemble.Config{Servers: 1, TickTime: 500 * time.Millisecond})
 	w := newRealBackend(t, p, e)
 	if result, err := scenarios.Run(t.Context(), p, w, 1); err != nil || !result.OK() {
 		t.Errorf("got %+v and the error %v", result, err)
@@ -67,8 +64,7 @@ expect: ['acquired == ["c1", "c3"]']
 }
 
 // A run on real servers survives a round trip through a trace file.
-func TestSavedRealRun(t *testing.T) {
-	e := testserver.ZooKeeper(t, ensemble.Config{Servers: 1, TickTime: 500 * time.Millisecond})
+func testSavedRealRun(t *testing.T, e *ensemble.Ensemble) {
 	for lesson, values := range map[string]map[string]string{
 		"queue": {"n": "5"}, "crash-ephemeral": {"timeout": "2s", "tick": "500ms"}, "session-expiry": {"timeout": "2s", "tick": "500ms"},
 	} {

@@ -429,10 +429,11 @@ func TestReductionsPreserveVerdicts(t *testing.T) {
 	for _, name := range []string{"persistent", "herd", "children", "queue", "queue-unchecked", "queue-marked", "queue-reclaimed", "fenced",
 		"go-zookeeper", "article", "readwrite-any", "semaphore"} {
 		p := lockPlan(t, name, 2, 0)
-		for _, b := range []Budget{noFaults, oneCrash, oneLostRequest, oneLostReply, oneLostConnection, oneExpiry, oneRestart, oneDeletion} {
-			if b == oneRestart && name != "queue" && name != "queue-reclaimed" {
-				continue // restarts have many more states
-			}
+		budgets := []Budget{noFaults, oneCrash, oneLostRequest, oneLostReply, oneLostConnection, oneExpiry, oneDeletion}
+		if name == "queue" || name == "queue-reclaimed" { // restarts have many more states
+			budgets = append(budgets, oneRestart)
+		}
+		for _, b := range tier.Sample(t, 2, budgets, name) {
 			want := shortVerdict(mustSearch(t, p, Options{Budget: b}))
 			for variant, o := range unreduced {
 				o.Budget = b
@@ -444,14 +445,14 @@ func TestReductionsPreserveVerdicts(t *testing.T) {
 	}
 	for _, name := range []string{"redis", "redis-naive", "redis-fenced", "redisson", "redisson-late", "table", "table-lease", "table-connection"} {
 		p := lockPlan(t, name, 2, 0)
-		for _, b := range []Budget{noFaults, oneCrash, oneLostRequest, oneLostReply, oneExpiry, oneTakeover} {
+		for _, b := range tier.Sample(t, 2, []Budget{noFaults, oneCrash, oneLostRequest, oneLostReply, oneExpiry, oneTakeover}, name) {
 			want := shortVerdict(mustSearch(t, p, Options{Budget: b}))
 			if got := shortVerdict(mustSearch(t, p, Options{Budget: b, Late: true})); got != want {
 				t.Errorf("%s with %v: %s, but late: %s", name, b, want, got)
 			}
 		}
 	}
-	for _, name := range []string{"herd", "children", "queue", "queue-unchecked", "semaphore"} {
+	for _, name := range tier.FirstAndSample(t, 1, []string{"queue-unchecked", "herd", "children", "queue", "semaphore"}, "three clients") {
 		p := lockPlan(t, name, 3, 0)
 		for _, b := range []Budget{oneCrash, oneDeletion} {
 			want := shortVerdict(mustSearch(t, p, Options{Budget: b}))

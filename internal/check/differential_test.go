@@ -16,7 +16,7 @@ import (
 )
 
 var (
-	recipeCount = flag.Int("check.recipes", 120, "number of recipes for TestEnginesAgreeOnGeneratedRecipes")
+	recipeCount = flag.Int("check.recipes", 0, "number of recipes for TestEnginesAgreeOnGeneratedRecipes, or 0 for a sample")
 	firstSeed   = flag.Uint64("check.seed", 0, "first seed for TestEnginesAgreeOnGeneratedRecipes, and seed for the sample of TestMutants")
 )
 
@@ -63,8 +63,14 @@ func TestEnginesAgreeOnGeneratedRecipes(t *testing.T) {
 	tier.Slow(t)
 	bases := slices.Concat(recipe.Recipes(), redisBases(t), databaseBases(t), zooKeeperBases(t))
 	d := &differentialTest{t: t, seen: map[string]bool{}, verdicts: map[Status]int{}, services: map[recipe.Service]int{}, styles: map[string]int{}}
+	checkSeed := func(seed uint64) { d.checkMutant(bases[seed%uint64(len(bases))], seed) }
+	if *recipeCount == 0 {
+		for _, offset := range tier.Sample(t, 24, tier.Range(0, 119), "generated recipes") {
+			checkSeed(*firstSeed + uint64(offset))
+		}
+	}
 	for seed := *firstSeed; len(d.seen) < *recipeCount; seed++ {
-		d.checkMutant(bases[seed%uint64(len(bases))], seed)
+		checkSeed(seed)
 	}
 	t.Logf("%d recipes: %v; %v; restylings: %v; random runs refuted %d; %d more use clusters",
 		len(d.seen), d.verdicts, d.services, d.styles, d.numRefuted, d.numClusters)

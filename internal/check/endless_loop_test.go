@@ -3,6 +3,8 @@ package check
 import (
 	"strings"
 	"testing"
+
+	"lockstep/internal/repotest/tier"
 )
 
 const emptyRelease = "def release(my):\n    pass\n"
@@ -11,6 +13,7 @@ const emptyRelease = "def release(my):\n    pass\n"
 const smallSearch = 10_000
 
 func TestEndlessLoopsAreBlamedOnTheirLine(t *testing.T) {
+	tier.Slow(t)
 	for name, tt := range map[string]struct{ body, line string }{
 		"empty":      {"while True: pass", ":2"},
 		"constant":   {"while 1:\n        x = 1\n    children()", ":2"},
@@ -41,6 +44,7 @@ func TestEndlessLoopsAreBlamedOnTheirLine(t *testing.T) {
 }
 
 func TestGrowthEndsTheCheckEarly(t *testing.T) {
+	tier.Slow(t)
 	for name, want := range map[string][]string{
 		"background-tasks":  {"the number of background tasks (", ".star:8) keeps growing"},
 		"background-znodes": {"the number of znodes named /lock/nN (", ".star:4) keeps growing"},

@@ -3,9 +3,12 @@ package check
 import (
 	"strings"
 	"testing"
+
+	"lockstep/internal/repotest/tier"
 )
 
 func TestCountedTriesBehindAForgottenZnode(t *testing.T) {
+	tier.Slow(t)
 	for _, loop := range []string{"for _ in range(100):", "n = 0\n    while n < 60:\n        n += 1"} {
 		p := mustPlan(t, strings.Replace(readBase(t, "search/counted-tries").Inlined(), "for _ in range(100):", loop, 1), 1)
 		r := mustSearch(t, p, Options{Budget: oneLostReply})

@@ -85,6 +85,16 @@ func TestExerciseStopsWhenCanceled(t *testing.T) {
 
 var stageComment = regexp.MustCompile(`(?m)^# Stage: (\d+)$`)
 
+// alternativeAnswers are other ways to solve the exercises that are slowest to grade. They record no bug of the grader, so
+// TestAnswers grades only a sample of them.
+var alternativeAnswers = strings.Fields(`
+	harden.right-counter-after-acquiring harden.right-czxid harden.right-event-type harden.right-mark-in-data
+	harden.right-parent-pzxid harden.right-sequence-number harden.right-subdirectory harden.right-watches-own-znode
+	last-check.right-checks-twice last-check.right-czxid last-check.right-no-check last-check.right-split-name
+	orphan.right-deletes-own orphan.right-mark-in-data orphan.right-new-mark-each-try orphan.right-reuses orphan.right-session-owner
+	own-lock.right-cleans-up-only own-lock.right-each-predecessor own-lock.right-get-watch own-lock.right-hints
+	own-lock.right-marks-holder own-lock.right-own-watch own-lock.right-rechecks own-lock.right-safety-timeout`)
+
 // TestAnswers grades the files LESSON.GRADE-NAME.star, where GRADE is right, wrong or inconclusive. A comment
 // "# Feedback: TEXT" in a file gives text that the verdict must contain, and "# Explanation: TEXT" does the same for the board of the
 // counterexample; see checkAnswerBoard. "# Stage: N" gives the stage that must fail. For "# Depends on the parent", see
@@ -95,7 +105,12 @@ func TestAnswers(t *testing.T) {
 	if err != nil || len(files) == 0 {
 		t.Fatalf("no answers found; %v", err)
 	}
+	graded := tier.Sample(t, 3, alternativeAnswers, "alternatives")
 	for _, file := range files {
+		name := strings.TrimSuffix(filepath.Base(file), ".star")
+		if slices.Contains(alternativeAnswers, name) && !slices.Contains(graded, name) {
+			continue
+		}
 		t.Run(filepath.Base(file), func(t *testing.T) {
 			t.Parallel()
 			lesson, rest, _ := strings.Cut(filepath.Base(file), ".")

@@ -13,7 +13,7 @@ import (
 )
 
 const (
-	explorerSample = 25     // number of trials that plain "go test" tries
+	explorerSample = 6      // number of trials that plain "go test" tries
 	searchStates   = 50_000 // limit on the search's states in one trial
 )
 

@@ -172,13 +172,16 @@ func TestOnlyALineThatRanIsAtFault(t *testing.T) {
 	}
 }
 
-// TestPositionsArePlayable visits every position of every challenge.
+// positionSample is the number of a game's positions that a test simulates.
+const positionSample = 150
+
+// TestPositionsArePlayable visits a sample of the positions of every challenge.
 func TestPositionsArePlayable(t *testing.T) {
 	tier.Slow(t)
 	for _, name := range allChallenges {
 		g := newTestGame(t, name)
 		numbers, goal := map[string]int{}, NoViolation
-		for _, path := range allPositions(g) {
+		for _, path := range tier.Sample(t, positionSample, allPositions(g), name) {
 			w, p := g.stateAfter(path), new(Position)
 			if err := g.simulate(p, path); err != nil {
 				t.Fatalf("%s after %v: %v", name, path, err)
@@ -269,7 +272,7 @@ func TestShortCodePlaysLikeTheReleasedLock(t *testing.T) {
 			t.Fatal(err)
 		}
 		t.Cleanup(released.close)
-		for _, path := range allPositions(released) {
+		for _, path := range tier.Sample(t, positionSample, allPositions(released), name) {
 			if got, want := describe(short, path), describe(released, path); got != want {
 				t.Fatalf("%s after %v:\n%s\nreleased:\n%s", name, path, got, want)
 			}

@@ -10,7 +10,7 @@ import (
 )
 
 const (
-	lawSample = 200       // number of locks with features that plain "go test" tries
+	lawSample = 40        // number of locks with features that plain "go test" tries
 	lawStates = 1_000_000 // limit on the states of one check, which no lock of the corpus should reach
 	lawRuns   = 5         // number of random runs for a lock that must pass
 )

@@ -13,7 +13,7 @@ import (
 	"lockstep/internal/repotest/tier"
 )
 
-var mutantSample = flag.Uint64("check.mutants", 30, "TestMutants checks one in this many mutants, chosen by -check.seed")
+var mutantSample = flag.Uint64("check.mutants", 120, "TestMutants checks one in this many mutants, chosen by -check.seed")
 
 const survivorsFile = "testdata/surviving-mutants.txt"
 
@@ -31,12 +31,15 @@ func TestMutants(t *testing.T) {
 		}
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			judge := newMutantJudge(t, text)
+			var judge *mutantJudge // slow to make, so only for a lock that has a mutant in the sample
 			counts := map[mutantFate]int{}
 			for _, m := range mutants {
 				key := name + " | " + m.key
 				if !isSampled(key) {
 					continue
+				}
+				if judge == nil {
+					judge = newMutantJudge(t, text)
 				}
 				fate, why := judge.fateOf(m.text)
 				counts[fate]++

@@ -7,11 +7,13 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"lockstep/internal/repotest/tier"
 )
 
 var (
-	schedules = flag.Int("zab.schedules", 5000, "random schedules to run")
-	firstSeed = flag.Uint64("zab.seed", 1, "seed of the first schedule")
+	schedules = flag.Int("zab.schedules", 0, "random schedules to run, or 0 for a sample")
+	firstSeed = flag.Int("zab.seed", 1, "seed of the first schedule")
 )
 
 // op is one step of a schedule.
@@ -221,15 +223,15 @@ func (s *schedule) report(seed uint64, violation string) string {
 
 func TestRandomSchedules(t *testing.T) {
 	total := 0
-	for i := range uint64(*schedules) {
-		seed := *firstSeed + i
-		s, violation, messages := generate(seed, shortLimits)
+	seeds := scheduleSeeds(t)
+	for _, seed := range seeds {
+		s, violation, messages := generate(uint64(seed), shortLimits)
 		total += messages
 		if violation != "" {
-			t.Fatal(s.report(seed, violation))
+			t.Fatal(s.report(uint64(seed), violation))
 		}
 	}
-	t.Logf("%d schedules, %d messages", *schedules, total)
+	t.Logf("%d schedules, %d messages", len(seeds), total)
 }
 
 // With a commit quorum of 1, writes are lost, and the harness must detect that.
@@ -245,4 +247,12 @@ func TestHarnessDetectsLostWrites(t *testing.T) {
 		return
 	}
 	t.Error("no write was lost in 1000 schedules")
+}
+
+// scheduleSeeds returns the seeds of the schedules to run.
+func scheduleSeeds(t *testing.T) []int {
+	if *schedules == 0 {
+		return tier.Sample(t, 1000, tier.Range(*firstSeed, *firstSeed+4999), "schedules")
+	}
+	return tier.Range(*firstSeed, *firstSeed+*schedules-1)
 }

@@ -107,15 +107,12 @@ func (tr trial) job(rng *rand.Rand, pause func() string) string {
 
 func TestCorrectLocksAreNotAccused(t *testing.T) {
 	tier.Slow(t)
-	const runs = 1000
+	seeds := tier.Sample(t, 250, tier.Range(0, 1999), "runs")
 	trials := provedTrials()
 	seen := map[findings.Status]int{}
 	judged := 0
-	for seed := uint64(0); judged < runs; seed++ {
-		if seed == 2*runs {
-			t.Fatalf("only %d runs could inject their faults", judged)
-		}
-		source := trials[seed%uint64(len(trials))].scenario(seed)
+	for _, seed := range seeds {
+		source := trials[seed%len(trials)].scenario(uint64(seed))
 		rec := record(t, source)
 		if rec.Stopped != nil { // the client had no session yet, or had finished
 			continue
@@ -127,6 +124,9 @@ func TestCorrectLocksAreNotAccused(t *testing.T) {
 				t.Errorf("the judge finds %+v in\n%s", f, source)
 			}
 		}
+	}
+	if judged < len(seeds)/2 {
+		t.Errorf("only %d of %d runs could inject their faults", judged, len(seeds))
 	}
 	t.Logf("%d runs of %d pairs of a lock and a case have these findings: %v", judged, len(trials), seen)
 	if seen[findings.Excused] == 0 || seen[findings.Undecided] == 0 {

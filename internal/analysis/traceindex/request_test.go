@@ -5,6 +5,7 @@ import (
 
 	"lockstep/internal/analysis/traceindex"
 	"lockstep/internal/repotest/fixture"
+	"lockstep/internal/repotest/tier"
 	"lockstep/scenarios"
 	"lockstep/trace"
 	"lockstep/trace/fault"
@@ -126,6 +127,7 @@ func TestRules(t *testing.T) {
 }
 
 func TestEveryReplyHasARequestOfItsOwn(t *testing.T) {
+	tier.Slow(t)
 	replies := 0
 	for _, name := range scenarios.Names() {
 		rec, err := scenarios.Record(t.Context(), fixture.LessonPlan(t, name), 0, nil, nil)

@@ -8,6 +8,7 @@ import (
 
 	"lockstep/internal/i18n"
 	"lockstep/internal/recipe"
+	"lockstep/internal/repotest/tier"
 	"lockstep/scenarios"
 )
 
@@ -179,6 +180,7 @@ func TestNotedComparisonsAreFalse(t *testing.T) {
 
 // In the editor, one file holds every use of a field, so more notes are possible than in the files as they are bundled.
 func TestEditableRecipesHaveNoNotes(t *testing.T) {
+	tier.Slow(t)
 	files, _ := filepath.Glob("../../../lock/recipes/*.star")
 	if len(files) < len(recipe.Names()) {
 		t.Fatalf("found only %d recipes", len(files))

@@ -3,6 +3,8 @@ package recipes
 import (
 	"strings"
 	"testing"
+
+	"lockstep/internal/repotest/tier"
 )
 
 func checkValues(t *testing.T, setup string, cases map[string]string) {
@@ -40,6 +42,7 @@ func TestStandardFunctions(t *testing.T) {
 }
 
 func TestStandardFunctionsAreLimited(t *testing.T) {
+	tier.Slow(t)
 	nested := "x = [1]; y = [1]; k = (1,); " + strings.Repeat("x = [x] * 50; y = [y] * 50; k = (k,) * 50; ", 6)
 	const steps, memory = "2 million steps", "memory limit exceeded"
 	checkValues(t, nested+`s = "{0}" * 100000; `, map[string]string{

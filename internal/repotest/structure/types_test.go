@@ -24,21 +24,16 @@ func (s system) environment() []string {
 	return append(os.Environ(), "CGO_ENABLED=0", "GOOS="+s.os, "GOARCH="+s.arch)
 }
 
+// The test adds one file with a call that neither system has, to show that the type checker reads the system's own declarations.
 func TestTypeChecks(t *testing.T) {
 	tier.Slow(t)
-	for _, s := range systems {
-		for _, err := range typeErrors(t, s, nil) {
-			t.Errorf("%s: %v", s.os, err)
-		}
-	}
-}
-
-func TestTypeCheckFindsUnportableCall(t *testing.T) {
 	file := filepath.Join(moduleDir(t), "internal", "text", "cells", "unportable.go")
-	const code = "package cells\nimport \"syscall\"\nfunc stop() { syscall.Kill(0, 0) }\n"
-	errs := typeErrors(t, systems[0], map[string][]byte{file: []byte(code)})
-	if len(errs) != 1 || !strings.Contains(errs[0].Msg, "undefined: syscall.Kill") {
-		t.Errorf("got %v, want one error about syscall.Kill", errs)
+	const code = "package cells\nimport \"syscall\"\nfunc stop() { syscall.Tgkill(0, 0, 0) }\n"
+	for _, s := range systems {
+		errs := typeErrors(t, s, map[string][]byte{file: []byte(code)})
+		if len(errs) != 1 || !strings.Contains(errs[0].Msg, "undefined: syscall.Tgkill") {
+			t.Errorf("%s: got %v, want only the error about syscall.Tgkill", s.os, errs)
+		}
 	}
 }
 

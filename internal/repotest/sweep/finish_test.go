@@ -22,14 +22,14 @@ import (
 
 var logsEndings = flag.Bool("sweep.endings", false, "log the link and the ending of each run that TestFinish plays out")
 
-// TestFinish plays every lesson out after a fault. With -sweep.all, it tries each fault of the menu at two moments, and also does so
-// for the lesson's variants.
+// TestFinish plays lessons out after a fault. With -sweep.all, it tries every lesson and its variants, and each fault of the
+// menu at two moments.
 func TestFinish(t *testing.T) {
 	tier.Slow(t)
-	for i, lesson := range scenarios.Names() {
+	for _, lesson := range lessonsToTry(t, "two-locks", "gc-pause", "table") {
 		t.Run(lesson, func(t *testing.T) {
 			t.Parallel()
-			rng := rand.New(rand.NewPCG(*seed, uint64(i)))
+			rng := randomFor(lesson)
 			t.Run("default", func(t *testing.T) { playOutEach(t, recordLesson(t, lesson), rng, true) })
 			for _, v := range variantsOf(t, lesson) {
 				t.Run(v.name, func(t *testing.T) { playOutEach(t, v.record(t), rng, false) })

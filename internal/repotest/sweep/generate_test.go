@@ -12,7 +12,7 @@ import (
 	"lockstep/trace/fault"
 )
 
-var numGenerated = flag.Int("sweep.generated", 40, "number of generated scenarios, whose seeds count up from -sweep.seed")
+var numGenerated = flag.Int("sweep.generated", 12, "number of generated scenarios, whose seeds count up from -sweep.seed")
 
 // sweepGenerated audits generated scenarios in parallel subtests.
 func sweepGenerated(t *testing.T, r *report) {

@@ -36,15 +36,15 @@ type moveReport struct {
 	problems map[string][]string // by class
 }
 
-// TestMoves drives every lesson. Each run must continue its parent, become idle, and survive being saved; see [drivenRun.check].
+// TestMoves drives the lessons. Each run must continue its parent, become idle, and survive being saved; see [drivenRun.check].
 func TestMoves(t *testing.T) {
 	tier.Slow(t)
 	r := &moveReport{counts: map[string]int{}, problems: map[string][]string{}}
 	t.Cleanup(func() { r.print(t) }) // runs after the parallel subtests
-	for i, lesson := range scenarios.Names() {
+	for _, lesson := range lessonsToTry(t, "queue", "table") {
 		t.Run(lesson, func(t *testing.T) {
 			t.Parallel()
-			rng := rand.New(rand.NewPCG(*seed, uint64(i)))
+			rng := randomFor(lesson)
 			base := recordLesson(t, lesson)
 			for _, m := range firstMoves(t, rng, base) {
 				r.try(t, base, m)
@@ -60,6 +60,7 @@ func TestMoves(t *testing.T) {
 
 // Each of these runs once failed a check. Only the full sweep is sure to make their moves.
 func TestMovesThatFailed(t *testing.T) {
+	tier.Slow(t)
 	r := &moveReport{counts: map[string]int{}, problems: map[string][]string{}}
 	defer r.print(t)
 	for _, link := range []string{
@@ -93,6 +94,7 @@ func TestMovesThatFailed(t *testing.T) {
 
 // The script of a counterexample chooses every event, and the plan of a challenge is made for the checker too.
 func TestMovesInOtherRuns(t *testing.T) {
+	tier.Slow(t)
 	r := &moveReport{counts: map[string]int{}, problems: map[string][]string{}}
 	defer r.print(t)
 	rng := rand.New(rand.NewPCG(*seed, 0))

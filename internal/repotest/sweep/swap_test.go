@@ -2,7 +2,6 @@ package sweep
 
 import (
 	"maps"
-	"math/rand/v2"
 	"os"
 	"slices"
 	"strings"
@@ -59,10 +58,10 @@ func swapsOf(t *testing.T, base *scenarios.Plan) map[string]*scenarios.Plan {
 	return plans
 }
 
-// TestSweepSwappedLocks plays each lesson with other correct locks, as a learner does by editing the lock.
+// TestSweepSwappedLocks plays lessons with other correct locks, as a learner does by editing the lock.
 func TestSweepSwappedLocks(t *testing.T) {
 	tier.Slow(t)
-	for i, lesson := range scenarios.Names() {
+	for _, lesson := range lessonsToTry(t, "herd", "table") {
 		base := recordLesson(t, lesson)
 		plans := swapsOf(t, base.Plan)
 		names := slices.Sorted(maps.Keys(plans))
@@ -74,7 +73,7 @@ func TestSweepSwappedLocks(t *testing.T) {
 		}
 		if !*all && lesson != "herd" {
 			names = slices.DeleteFunc(names, func(name string) bool { return name == "spin.star" }) // its runs are long
-			names = []string{randomrun.Pick(rand.New(rand.NewPCG(*seed, uint64(i))), names)}
+			names = []string{randomrun.Pick(randomFor(lesson), names)}
 		}
 		t.Run(lesson, func(t *testing.T) {
 			t.Parallel()

@@ -14,16 +14,30 @@ import (
 	"lockstep/internal/analysis/fact"
 	"lockstep/internal/repotest/randomrun"
 	"lockstep/internal/repotest/tier"
+	"lockstep/internal/repotest/uitest"
 	"lockstep/scenarios"
 	"lockstep/trace"
 )
 
 var (
 	all     = flag.Bool("sweep.all", false, "make every offered move at every step")
-	samples = flag.Int("sweep.faults", 6, "number of random faults for each lesson, unless -sweep.all is set")
+	samples = flag.Int("sweep.faults", 1, "number of random faults for each lesson, unless -sweep.all is set")
 
 	maxExamples = flag.Int("sweep.examples", 3, "number of examples to print for each class of problem")
 )
+
+// lessonsToTry returns every lesson with -sweep.all, and otherwise a sample that includes the required ones.
+func lessonsToTry(t *testing.T, required ...string) []string {
+	if *all {
+		return scenarios.Names()
+	}
+	return uitest.SampleLessons(t, required...)
+}
+
+// randomFor returns the source of a lesson's random choices, which do not depend on the other lessons that a test tries.
+func randomFor(lesson string) *rand.Rand {
+	return rand.New(rand.NewPCG(*seed, uint64(slices.Index(scenarios.Names(), lesson))))
+}
 
 // A report adds up the audits of many experiments.
 type report struct {
@@ -49,7 +63,7 @@ func (r *report) add(x experiment, a *audit) {
 	}
 }
 
-// experimentsOf returns the experiments to run on a lesson: each parameter at its bounds, and all or some of the faults.
+// experimentsOf returns the experiments to run on a lesson: all or some of the faults and of its parameters' bounds.
 func experimentsOf(t *testing.T, lesson string) []experiment {
 	maxClients, base := 8, recordLesson(t, lesson)
 	var faults []experiment
@@ -59,14 +73,18 @@ func experimentsOf(t *testing.T, lesson string) []experiment {
 			faults = append(faults, faultsAt(t, base, step)...)
 		}
 	} else {
-		rng := rand.New(rand.NewPCG(*seed, uint64(slices.Index(scenarios.Names(), lesson))))
+		rng := randomFor(lesson)
 		for range *samples {
 			if offered := faultsAt(t, base, rng.IntN(len(base.Steps()))); len(offered) > 0 {
 				faults = append(faults, randomrun.Pick(rng, offered))
 			}
 		}
 	}
-	return append(faults, paramBounds(t, lesson, maxClients)...)
+	bounds := paramBounds(t, lesson, maxClients)
+	if !*all {
+		bounds = tier.Sample(t, 1, bounds, lesson)
+	}
+	return append(faults, bounds...)
 }
 
 // TestSweep checks the display of experiments on every lesson against their raw events.

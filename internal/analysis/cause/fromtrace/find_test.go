@@ -9,6 +9,7 @@ import (
 
 	"lockstep/internal/analysis/cause"
 	"lockstep/internal/check"
+	"lockstep/internal/repotest/tier"
 	"lockstep/scenarios"
 )
 
@@ -49,6 +50,7 @@ func (s search) diagnose(t *testing.T, code string) *cause.Report {
 }
 
 func TestCauseAndFixSuitTheLock(t *testing.T) {
+	tier.Slow(t)
 	var (
 		newSession  = search{workload: check.Workload{NewSession: true, Writes: true}, faults: check.Budget{check.Expiry: 1}}
 		lostRequest = search{faults: check.Budget{check.LostRequest: 1}}
