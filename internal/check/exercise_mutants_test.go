@@ -125,7 +125,7 @@ func TestExerciseMutants(t *testing.T) {
 				j := newGradeJudge(t, name)
 				mutants := solutionMutants(j.lesson.Exercise.Solution.Inlined())
 				for _, key := range slices.Sorted(maps.Keys(mutants)) {
-					if isSampled(name + " | " + key) {
+					if isSampled(t, name+" | "+key) {
 						class := j.classify(key, mutants[key])
 						mu.Lock()
 						counts[class]++
@@ -138,7 +138,7 @@ func TestExerciseMutants(t *testing.T) {
 	t.Log(counts)
 	broken := counts[brokenRejected] + counts[brokenNoted] + counts[brokenPassed]
 	wanted := 200
-	if *mutantSample > 1 {
+	if *mutantSample != 1 {
 		wanted = 1 // the size of a sample varies with its seed
 	}
 	if broken < wanted {

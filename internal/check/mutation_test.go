@@ -6,6 +6,7 @@ import (
 	"hash/fnv"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -13,7 +14,7 @@ import (
 	"lockstep/internal/repotest/tier"
 )
 
-var mutantSample = flag.Uint64("check.mutants", 120, "TestMutants checks one in this many mutants, chosen by -check.seed")
+var mutantSample = flag.Uint64("check.mutants", 0, "TestMutants checks one in this many mutants, chosen by -check.seed, or a sample if 0")
 
 const survivorsFile = "testdata/surviving-mutants.txt"
 
@@ -35,7 +36,7 @@ func TestMutants(t *testing.T) {
 			counts := map[mutantFate]int{}
 			for _, m := range mutants {
 				key := name + " | " + m.key
-				if !isSampled(key) {
+				if !isSampled(t, key) {
 					continue
 				}
 				if judge == nil {
@@ -59,10 +60,16 @@ func TestMutants(t *testing.T) {
 
 // isSampled reports whether the mutant with the given key is in the sample. Editing one recipe does not change which of
 // the other mutants are.
-func isSampled(key string) bool {
+func isSampled(t *testing.T, key string) bool {
 	h := fnv.New64a()
 	fmt.Fprint(h, *firstSeed, key)
-	return h.Sum64()>>32%*mutantSample == 0
+	hash := h.Sum64() >> 32
+	if *mutantSample > 0 {
+		return hash%*mutantSample == 0
+	}
+	// The sample is one bucket. LOCKSTEP_SAMPLE=all tries four, and the long suites try every mutant.
+	const buckets = 120
+	return slices.Contains(tier.FirstAndSample(t, 0, []uint64{0, 30, 60, 90}, "mutants"), hash%buckets)
 }
 
 // correctRecipes returns every lock in the recipe directory that does not declare itself faulty.

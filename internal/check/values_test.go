@@ -22,7 +22,7 @@ func TestMutantsReplayWithValues(t *testing.T) {
 	for _, r := range correctRecipes(t) {
 		for i, m := range statementMutants(r.Inlined()) {
 			key := r.Name + " | " + m.key
-			if (isSampled(key) || i%stride == 0) && replaysWithValues(t, key, m.text) {
+			if (isSampled(t, key) || i%stride == 0) && replaysWithValues(t, key, m.text) {
 				replayed++
 			}
 		}

@@ -12,15 +12,16 @@ import (
 	"lockstep/trace/fault"
 )
 
-var numGenerated = flag.Int("sweep.generated", 12, "number of generated scenarios, whose seeds count up from -sweep.seed")
+var numGenerated = flag.Int("sweep.generated", 0, "number of generated scenarios, or 0 for a sample; their seeds count up from -sweep.seed")
 
 // sweepGenerated audits generated scenarios in parallel subtests.
 func sweepGenerated(t *testing.T, r *report) {
 	const shards = 4
+	n := numTrials(t, *numGenerated, 12, 40)
 	for shard := range shards {
 		t.Run(fmt.Sprint(shard), func(t *testing.T) {
 			t.Parallel()
-			for i := shard; i < *numGenerated; i += shards {
+			for i := shard; i < n; i += shards {
 				r.audit(t, generatedExperiment(*seed+uint64(i)))
 				r.audit(t, newSessionExperiment(*seed+uint64(i)))
 			}

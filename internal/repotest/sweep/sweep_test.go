@@ -21,7 +21,7 @@ import (
 
 var (
 	all     = flag.Bool("sweep.all", false, "make every offered move at every step")
-	samples = flag.Int("sweep.faults", 1, "number of random faults for each lesson, unless -sweep.all is set")
+	samples = flag.Int("sweep.faults", 0, "number of random faults for each lesson, or 0 for a sample, unless -sweep.all is set")
 
 	maxExamples = flag.Int("sweep.examples", 3, "number of examples to print for each class of problem")
 )
@@ -32,6 +32,14 @@ func lessonsToTry(t *testing.T, required ...string) []string {
 		return scenarios.Names()
 	}
 	return uitest.SampleLessons(t, required...)
+}
+
+// numTrials returns the number that a flag requests. Without one, it returns few, or many if LOCKSTEP_SAMPLE is "all".
+func numTrials(t *testing.T, requested, few, many int) int {
+	if requested > 0 {
+		return requested
+	}
+	return len(tier.Sample(t, few, tier.Range(1, many), "trials"))
 }
 
 // randomFor returns the source of a lesson's random choices, which do not depend on the other lessons that a test tries.
@@ -74,7 +82,7 @@ func experimentsOf(t *testing.T, lesson string) []experiment {
 		}
 	} else {
 		rng := randomFor(lesson)
-		for range *samples {
+		for range numTrials(t, *samples, 1, 6) {
 			if offered := faultsAt(t, base, rng.IntN(len(base.Steps()))); len(offered) > 0 {
 				faults = append(faults, randomrun.Pick(rng, offered))
 			}
