@@ -26,7 +26,10 @@ func (b *browser) awaitText(selector, text string) string {
 // click clicks the first element that matches selector and contains text.
 func (b *browser) click(selector, text string) {
 	b.Helper()
-	run(b, chromedp.Evaluate[bool](fmt.Sprintf(`[...document.querySelectorAll(%q)].find(e => e.innerText.includes(%q)).click(), true`, selector, text)))
+	element := fmt.Sprintf(`[...document.querySelectorAll(%q)].find(e => e.innerText.includes(%q))`, selector, text)
+	if !run(b, chromedp.Evaluate[bool](`(e => (e?.click(), Boolean(e)))(`+element+`)`)) {
+		b.Fatalf("no element matches %s and contains %q:\n%s", selector, text, b.text("body"))
+	}
 }
 
 // openEditor presses E. chromedp.KeyEvent would also send a character event, which can end up in the new editor.
@@ -110,8 +113,6 @@ func TestPlayground(t *testing.T) {
 	b.await(`run.link.startsWith("scenario=")`)
 	b.checkLink()
 
-	b.checkExercises(open)
-
 	open("table.html")
 	b.do(chromedp.KeyEvent(kb.End))
 	b.awaitText("#why", "Transaction-scoped locks")
@@ -185,19 +186,22 @@ func sampledAnswers(t testing.TB) []fixture.Answer {
 	})
 }
 
-// checkExercises submits a wrong answer and the solution to exercises, and checks the board and the summary.
-func (b *browser) checkExercises(open func(string)) {
-	for _, a := range sampledAnswers(b) {
+// TestExercisesInPlayground submits a wrong answer and the solution to exercises, and checks the board and the summary.
+func TestExercisesInPlayground(t *testing.T) {
+	t.Parallel()
+	site, b := serveSite(t, nil), startBrowser(t)
+	for _, a := range sampledAnswers(t) {
+		t.Logf("%s, correct: %v", a.Lesson, a.Correct)
 		if !a.Correct {
 			link, err := uitest.Record(b, a.Lesson).Link(0)
 			if err != nil {
 				b.Fatal(err)
 			}
-			open("playground.html#" + link) // one page for all, so that the simulator loads once
+			b.navigate(site + "playground.html#" + link) // one page for all, so that the simulator loads once
 			b.await(fmt.Sprintf(`run.link === %q`, link))
 			if run(b, chromedp.Evaluate[bool](`!!opensEditor(run)`)) {
 				b.await(`bench.editor?.root.activeElement`)
-				b.do(chromedp.KeyEvent(kb.Escape))
+				b.click("#actions button", "Close") // while the simulator is busy, Escape would only cancel its request
 			}
 			b.do(chromedp.KeyEvent(kb.End))
 		}
