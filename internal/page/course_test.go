@@ -67,6 +67,14 @@ func (b *browser) hit(keys string, modifiers ...kb.Modifier) {
 	}
 }
 
+// escape presses Escape on the page of a run, once the run has arrived. While the page shows that the simulator is busy,
+// that key would only cancel the request.
+func (b *browser) escape() {
+	b.Helper()
+	b.await(`!awaited && !$("busy")`)
+	b.hit(kb.Escape)
+}
+
 // enter waits for the only Continue button, and presses it with Enter.
 func (b *browser) enter() {
 	b.Helper()

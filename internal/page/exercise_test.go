@@ -45,7 +45,7 @@ func TestHelpInExercise(t *testing.T) {
 	run(b, chromedp.Evaluate[bool](`bench.editor.dispatch({ changes: { from: bench.editor.state.selection.main.head, insert: "\n" } }), true`))
 	b.do(chromedp.KeyEvent(typed))
 	b.await(`bench.editor.dom.querySelector(".cm-lintRange-warning") && !bench.editor.dom.querySelector(".cm-lintRange-error")`)
-	b.do(chromedp.KeyEvent(kb.Escape))
+	b.escape()
 	expect(b, `document.activeElement.id`, "why")
 
 	b.navigate("about:blank")

@@ -109,8 +109,8 @@ func TestLessonIsFinishedOnlyOnceSeen(t *testing.T) {
 	lesson, exercise := course.Find("watch.given-up"), course.Find("fix.given-up")
 	b.openItem(site, exercise)
 	b.finish(exercise)
-	b.address()
-	b.hit(kb.Escape + kb.End)
+	b.escape()
+	b.hit(kb.End)
 	b.await(`place === card`)
 
 	b.openItem(site, lesson)

@@ -52,9 +52,11 @@ func TestTwelveKeysInALesson(t *testing.T) {
 
 	b.hit("s")
 	b.await(`document.body.matches(".recipe")`)
-	b.hit(kb.Escape)
+	b.escape()
 	b.await(`!document.body.matches(".recipe") && run.moves`)
-	b.hit(strings.Repeat(kb.Escape, 20))
+	for range 20 {
+		b.escape()
+	}
 	b.await(`!run.moves && location.pathname.endsWith("queue.html")`)
 	b.leaveBy(func() { b.hit("q") })
 	b.await(`document.getElementById("map")`)

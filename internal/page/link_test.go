@@ -84,7 +84,7 @@ func TestEscapeReturnsToTheBranch(t *testing.T) {
 			b.awaitMoves("crash c3")
 			b.hit("fn")
 			b.awaitMoves("crash c3", run(b, chromedp.Evaluate[string](`run.link.includes("n=3") ? "c4 arrives" : "c6 arrives"`)))
-			b.hit(kb.Escape)
+			b.escape()
 			b.await(`!run.moves && !awaited`)
 			expect(b, `address()`, "#"+link)
 		}

@@ -201,7 +201,7 @@ func TestExercisesInPlayground(t *testing.T) {
 			b.await(fmt.Sprintf(`run.link === %q`, link))
 			if run(b, chromedp.Evaluate[bool](`!!opensEditor(run)`)) {
 				b.await(`bench.editor?.root.activeElement`)
-				b.click("#actions button", "Close") // while the simulator is busy, Escape would only cancel its request
+				b.escape()
 			}
 			b.do(chromedp.KeyEvent(kb.End))
 		}
