@@ -24,15 +24,18 @@ import (
 // the simulator.
 func TestNextItemIsPrefetched(t *testing.T) {
 	t.Parallel()
-	site := serveSite(t, nil)
+	full := launchChromium(t, fullBrowser, optimizeOnlyHotCode) // with a learner's cache
+	t.Cleanup(full.stop)
 	for _, c := range [][2]string{
 		{"index.html", "challenge-no-lock.html?course"},
 		{"queue.html?course", "task-queue-recheck.html?course"},
 		{"given-up.html?course", "given-up.html?exercise"},
 		{"challenge-persistent.html?course", "crash-persistent.html?exercise"},
 	} {
+		// Each case has a port of its own until the test ends, so its cache and its storage start empty.
+		site := serveSite(t, nil)
 		t.Run(c[0], func(t *testing.T) {
-			b := startLearnersBrowser(t) // with an empty cache
+			b := newBrowser(t, full.firstTab)
 			awaitFile := func(name string) {
 				b.await(fmt.Sprintf(`performance.getEntriesByType("resource").some(e => e.name.startsWith(%q) && e.decodedBodySize > 0)`, site+name))
 			}
@@ -109,8 +112,7 @@ func BenchmarkFirstCommand(t *testing.B) {
 		b.navigate(site + "index.html")
 		time.Sleep(reading)
 		b.navigate(site + task + "?course")
-		run(b, chromedp.Evaluate[bool](`document.getElementById("prompt").focus(), document.execCommand("insertText", false, "create /first\n")`))
-		b.await(`document.getElementById("output").textContent.includes("Created /first")`)
+		b.runFirstCommand()
 		elapsed := run(b, chromedp.Evaluate[float64](`performance.now()`))
 		b.navigate("about:blank")
 		return elapsed

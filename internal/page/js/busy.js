@@ -38,7 +38,8 @@ export class BusyNotice {
     this.#since ??= performance.now();
     const elapsed = performance.now() - this.#since;
     if (elapsed < delay) return;
-    this.#status.textContent = progress ?? this.#say("simulator.busy", { seconds: Math.round(elapsed / 1000) });
+    const text = progress ?? this.#say("simulator.busy", { seconds: Math.round(elapsed / 1000) });
+    if (this.#status.textContent !== text) this.#status.textContent = text; // the same text would be laid out and painted again
     const parent = document.querySelector("dialog[open]") ?? document.body; // a dialog disables all that is outside it
     if (this.#element.parentElement !== parent) parent.append(this.#element);
   }
