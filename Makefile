@@ -38,9 +38,10 @@ packages:
 # TESTFLAGS are passed to go test, as in make test TESTFLAGS=-json, and TESTED selects the packages. The slowest start first,
 # and more run at once than there are cores, because many tests wait for servers.
 SLOWEST = ./cmd/lockstep ./internal/page ./internal/program
+AT_ONCE = $$(($$(getconf _NPROCESSORS_ONLN) + 2))
 TESTED = $(SLOWEST) ./...
 test: simulator ## Run all tests, except those whose server is missing
-	go test -timeout 1h -p $$(($$(getconf _NPROCESSORS_ONLN) + 2)) $(TESTFLAGS) $(TESTED)
+	go test -timeout 1h -p $(AT_ONCE) -parallel $(AT_ONCE) $(TESTFLAGS) $(TESTED)
 
 LONG = internal/repotest/long.mk
 long: ## Run a long suite with SUITE=NAME, or list them
@@ -56,7 +57,7 @@ else
 endif
 
 compat: ## Run only the tests that guard what has been released
-	go test ./internal/repotest/stored ./cmd/lockstep ./internal/program -run 'Released|Legacy'
+	LOCKSTEP_SAMPLE=all go test -timeout 1h ./internal/repotest/stored ./cmd/lockstep ./internal/program -run 'Released|Legacy'
 
 # race runs the packages that share state between goroutines under the race detector.
 # It skips their slowest tests.

@@ -49,19 +49,22 @@ func checkSettings(args []string) (string, error) {
 // sharedChecks holds a [printedCheck] for the settings of each check that has run.
 var sharedChecks sync.Map
 
+// executeAnew runs a check, even if another test has run it.
+func executeAnew(t *testing.T, args []string) printedCheck {
+	var out bytes.Buffer
+	cmd := newCheckCmd()
+	cmd.SetArgs(args)
+	cmd.SetOut(&out)
+	cmd.SetErr(io.Discard)
+	cmd.SilenceUsage = true
+	err := cmd.ExecuteContext(t.Context())
+	return printedCheck{args, out.String(), err}
+}
+
 // executeCheck returns the standard output and the error of "lockstep check". A check is deterministic, so tests that use the
 // same settings share one run. A check that reads or writes a temporary file always runs.
 func executeCheck(t *testing.T, args ...string) ([]byte, error) {
-	execute := func() printedCheck {
-		var out bytes.Buffer
-		cmd := newCheckCmd()
-		cmd.SetArgs(args)
-		cmd.SetOut(&out)
-		cmd.SetErr(io.Discard)
-		cmd.SilenceUsage = true
-		err := cmd.ExecuteContext(t.Context())
-		return printedCheck{args, out.String(), err}
-	}
+	execute := func() printedCheck { return executeAnew(t, args) }
 	var c printedCheck
 	if settings, err := checkSettings(args); err != nil || slices.ContainsFunc(args, filepath.IsAbs) {
 		c = execute()

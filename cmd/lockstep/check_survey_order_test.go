@@ -1,6 +1,7 @@
 package main
 
 import (
+	"fmt"
 	"runtime"
 	"testing"
 
@@ -24,7 +25,11 @@ func TestReportIsTheSameOnAnyNumberOfCores(t *testing.T) {
 	} {
 		reportOn := func(cores int) string {
 			runtime.GOMAXPROCS(cores)
-			return string(runCheck(t, surveyArgs(line+" --format json")...))
+			c := executeAnew(t, surveyArgs(line+" --format json"))
+			if c.text == "" {
+				t.Fatalf("check %s: %v", line, c.err)
+			}
+			return fmt.Sprintln(c.text, c.err)
 		}
 		if diff := udiff.Unified("1 core", "16 cores", reportOn(1), reportOn(16)); diff != "" {
 			t.Errorf("check %s:\n%s", line, diff)

@@ -145,7 +145,7 @@ what-ifs: ## a real-server backend or the timed replay
 # picture agrees with its text, also while the run is being recorded. SAVE keeps the traces. make test records a few runs.
 #   make long SUITE=real-screens CASE=herd SAVE=/tmp
 real-screens: ## a picture, the narration or a real-server backend
-	LOCKSTEP_REAL=require go test ./internal/repotest/screenlaws -run 'OnRealServers$$/^($(CASE))$$' -count=1 -v -timeout 2h \
+	LOCKSTEP_REAL=require LOCKSTEP_SAMPLE=$(SAMPLE) go test ./internal/repotest/screenlaws -run 'OnRealServers$$/^($(CASE))$$' -count=1 -v -timeout 2h \
 	  -screenlaws.all $(if $(SAVE),-screenlaws.save=$(abspath $(SAVE)))
 
 # headlines saves the counterexample of every faulty lock and wrong answer in the testdata, and checks that "lockstep run"
@@ -186,7 +186,7 @@ gozookeeper: ## the test server
 # programs checks every variant of the test locks in Java, Python and Go with "check -- COMMAND". It also checks
 # the mutants of two Python locks, and lists each survivor with its reason from testdata/mutants/survivors.txt.
 programs: ## check -- COMMAND
-	go test ./internal/program -count=1 -timeout 1h -parallel 4 -v -all
+	LOCKSTEP_SAMPLE=$(SAMPLE) go test ./internal/program -count=1 -timeout 1h -parallel 4 -v -all
 
 # false-alarms checks the mutexes and elections of Curator and kazoo, and the examples, once for each seed, with every core busy.
 SEEDS = 10
