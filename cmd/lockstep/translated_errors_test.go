@@ -5,6 +5,7 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -21,7 +22,7 @@ func TestInvalidFilesAreExplainedInChinese(t *testing.T) {
 	tier.Slow(t)
 	var invalid []string
 	err := filepath.WalkDir("../..", func(path string, d fs.DirEntry, err error) error {
-		if err == nil && (d.Name() == "node_modules" || d.Name() == ".git") {
+		if err == nil && d.IsDir() && slices.Contains([]string{"node_modules", ".git"}, d.Name()) {
 			return fs.SkipDir
 		}
 		if err == nil && isInvalidTestFile(path) {
