@@ -18,7 +18,7 @@ concurrency:
 jobs:
   ci:
     runs-on: ubuntu-latest
-    timeout-minutes: ${{ github.event_name == 'schedule' && 180 || 90 }}
+    timeout-minutes: ${{ github.event_name == 'schedule' && 360 || 90 }}
     strategy:
       fail-fast: false
       matrix:
@@ -41,9 +41,9 @@ jobs:
         with:
           node-version: 26
       - run: ${{ matrix.command }}
-      # .ci/run tries a sample of the longest loops, and has installed what they need.
+      # .ci/run tries a sample of each sweep, and has installed what they need.
       - if: github.event_name == 'schedule' && matrix.command == '.ci/run'
-        run: make long SUITE=exhaustive
+        run: make long SUITE='cores exhaustive'
         env:
           LOCKSTEP_REAL: require
 

@@ -2,14 +2,17 @@
 # after which changes to run it.
 
 .PHONY: $(MAKECMDGOALS)
-SAMPLE = all
 
-# exhaustive tries every case of the loops that use tier.Sample. make test and make race try a sample.
+# Every suite tries all cases of the loops that use tier.Sample, unless SAMPLE is a seed.
+SAMPLE = all
+export LOCKSTEP_SAMPLE = $(SAMPLE)
+
+# exhaustive runs make test, make race and make cross without their samples, and with WebAssembly in every browser test.
 #   make long SUITE=exhaustive SAMPLE=7    tries the sample of another seed
 exhaustive: ## a layout, a lesson, a challenge or the simulator
-	$(MAKE) simulator cross
-	GOGC=400 LOCKSTEP_SAMPLE=$(SAMPLE) $(MAKE) test TESTFLAGS='-timeout 5h'
-	LOCKSTEP_SAMPLE=$(SAMPLE) $(MAKE) race
+	$(MAKE) cross SAMPLE=$(SAMPLE)
+	GOGC=400 $(MAKE) test TESTFLAGS='-timeout 5h'
+	$(MAKE) race
 
 # cores runs the cases of several default checks side by side, under the race detector.
 cores: ## state that the cases of a check share, such as a recipe's
@@ -33,19 +36,19 @@ differential: ## the model checker
 # laws adds harmless features, such as a timeout or a health check, to the correct and broken locks of
 # internal/check/testdata/laws, and checks that no verdict changes. make test checks a sample.
 laws: ## the model checker
-	GOGC=400 LOCKSTEP_SAMPLE=$(SAMPLE) go test ./internal/check -run '^TestHarmlessFeaturesChangeNoVerdict$$' -count=1 -v -timeout 2h
+	GOGC=400 go test ./internal/check -run '^TestHarmlessFeaturesChangeNoVerdict$$' -count=1 -v -timeout 2h
 
 # advice runs each command that check prints for a bundled lock or a lock of the checker's tests, and then each that those print.
 # make test checks a sample.
 advice: ## a command that check prints
-	GOGC=400 LOCKSTEP_SAMPLE=$(SAMPLE) go test ./cmd/lockstep -run '^TestAdviceWorks$$' -count=1 -v -timeout 2h -advice.clients=3
+	GOGC=400 go test ./cmd/lockstep -run '^TestAdviceWorks$$' -count=1 -v -timeout 2h -advice.clients=3
 
 # explorer compares the checker's search with an unreduced explorer, for two clients of each built-in lock and of each
 # lock in internal/check/testdata/laws and internal/check/testdata/cases. CAP limits the explorer's states for one lock and one fault.
 # make test checks a sample.
 CAP = 4000
 explorer: ## a reduction of the search
-	GOGC=400 LOCKSTEP_SAMPLE=$(SAMPLE) go test ./internal/check -run '^TestExplorer' -count=1 -v -timeout 2h -check.cap=$(CAP)
+	GOGC=400 go test ./internal/check -run '^TestExplorer' -count=1 -v -timeout 2h -check.cap=$(CAP)
 
 # mutants checks that the checker rejects every mutant of the built-in locks that are not marked faulty, or that the
 # mutant is listed in internal/check/testdata/surviving-mutants.txt. make test checks a sample.
@@ -71,7 +74,7 @@ sweep: ## a lesson, narration or the topology
 # boundaries runs each lesson with every combination of its parameters' bounds and defaults, for up to 100 clients. Its
 # expectations must hold. make test checks a sample.
 boundaries: ## a lesson
-	GOGC=400 LOCKSTEP_SAMPLE=$(SAMPLE) go test ./scenarios -run '^TestLessonsPassAtBoundaries$$/^($(LESSONS))$$' -count=1 -v -timeout 1h
+	GOGC=400 go test ./scenarios -run '^TestLessonsPassAtBoundaries$$/^($(LESSONS))$$' -count=1 -v -timeout 1h
 
 # moves makes every offered move at every step of every lesson, and CHAINS random series of moves for each lesson. It checks
 # each driven run's display, link, saved scenario and trace file. make test checks a sample.
@@ -132,7 +135,7 @@ agreement: ## a simulated server
 GROUP = .*
 CASE = .*
 replays: ## the simulated ZooKeeper, the checker or a verdict
-	GOGC=400 LOCKSTEP_REAL=require LOCKSTEP_SAMPLE=$(SAMPLE) go test ./internal/repotest/replays \
+	GOGC=400 LOCKSTEP_REAL=require go test ./internal/repotest/replays \
 	  -run '^TestReplays$$/^($(GROUP))$$/^($(CASE))$$' -count=1 -v -timeout 2h
 
 # what-ifs repeats each what-if of internal/backend/realclock/testdata twice on real ZooKeeper or Redis servers, on the real clock.
@@ -145,19 +148,19 @@ what-ifs: ## a real-server backend or the timed replay
 # picture agrees with its text, also while the run is being recorded. SAVE keeps the traces. make test records a few runs.
 #   make long SUITE=real-screens CASE=herd SAVE=/tmp
 real-screens: ## a picture, the narration or a real-server backend
-	LOCKSTEP_REAL=require LOCKSTEP_SAMPLE=$(SAMPLE) go test ./internal/repotest/screenlaws -run 'OnRealServers$$/^($(CASE))$$' -count=1 -v -timeout 2h \
+	LOCKSTEP_REAL=require go test ./internal/repotest/screenlaws -run 'OnRealServers$$/^($(CASE))$$' -count=1 -v -timeout 2h \
 	  -screenlaws.all $(if $(SAVE),-screenlaws.save=$(abspath $(SAVE)))
 
 # headlines saves the counterexample of every faulty lock and wrong answer in the testdata, and checks that "lockstep run"
 # leads with the checker's violation. It lists the runs that lead with another finding. make test tries a sample.
 headlines: ## the checker, the judge of traces or the summary of run
-	GOGC=400 LOCKSTEP_SAMPLE=$(SAMPLE) go test ./internal/repotest/replays -run '^TestHeadlines$$/^($(GROUP))$$/^($(CASE))$$' \
+	GOGC=400 go test ./internal/repotest/replays -run '^TestHeadlines$$/^($(GROUP))$$/^($(CASE))$$' \
 	  -count=1 -v -timeout 2h
 
 # causes checks that no correct lock in the testdata is blamed for an expiry or for an operator's deletion. make test
 # checks a sample.
 causes: ## the rules that name a cause
-	GOGC=400 LOCKSTEP_SAMPLE=$(SAMPLE) go test ./internal/repotest/replays -run '^TestCorrectLocksAreNotBlamed$$' -count=1 -v -timeout 1h
+	GOGC=400 go test ./internal/repotest/replays -run '^TestCorrectLocksAreNotBlamed$$' -count=1 -v -timeout 1h
 
 # platforms plays the course in Firefox and WebKit, and tests the Windows build under Wine. It needs Debian 13, because
 # Debian 12's Wine cannot run Go programs. It installs the packages that it needs (as root).
@@ -186,7 +189,7 @@ gozookeeper: ## the test server
 # programs checks every variant of the test locks in Java, Python and Go with "check -- COMMAND". It also checks
 # the mutants of two Python locks, and lists each survivor with its reason from testdata/mutants/survivors.txt.
 programs: ## check -- COMMAND
-	LOCKSTEP_SAMPLE=$(SAMPLE) go test ./internal/program -count=1 -timeout 1h -parallel 4 -v -all
+	go test ./internal/program -count=1 -timeout 1h -parallel 4 -v -all
 
 # false-alarms checks the mutexes and elections of Curator and kazoo, and the examples, once for each seed, with every core busy.
 SEEDS = 10
