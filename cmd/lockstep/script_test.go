@@ -56,7 +56,7 @@ func TestServePassesKazooTests(t *testing.T) {
 	if tryImport(python) != nil {
 		python = "/usr/bin/python3" // Debian's Python, in case another is first on the PATH
 	}
-	tier.NeedInstalled(t, "kazoo with its tests", tryImport(python))
+	tier.Need(t, "kazoo with its tests", tryImport(python))
 	suite, err := filepath.Abs("testdata/kazoosuite.py")
 	if err != nil {
 		t.Fatal(err)

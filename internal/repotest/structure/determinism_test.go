@@ -43,9 +43,10 @@ var allowedNames = map[string]string{
 
 // exemptions lists the further imports and names that single files may use.
 var exemptions = map[string]string{
-	"internal/check/check.go":            "context.WithDeadline time.Until", // divides the caller's time limit
-	"internal/recipe/warnings_values.go": "sync.Mutex",                      // guards a set that no run reads, and that is listed in sorted order
-	"fakezk/zkcore/index.go":             "maphash.MakeSeed",                // affects only the placement of entries in an index
+	"internal/check/check.go":            "context.WithDeadline time.Until",     // divides the caller's time limit
+	"internal/recipe/warnings_values.go": "sync.Mutex",                          // guards a set that no run reads, and that is listed in sorted order
+	"fakezk/zkcore/index.go":             "maphash.MakeSeed",                    // affects only the placement of entries in an index
+	"internal/check/graph_values.go":     "maphash.MakeSeed maphash.Comparable", // affects only which values are compared
 }
 
 func hasField(list, field string) bool { return slices.Contains(strings.Fields(list), field) }
