@@ -28,7 +28,7 @@ func runMain(t *testing.T, input string, args ...string) (stdout, stderr string,
 	defer replace(&reflow.Stdout, reflow.NewWriter(termtext.Stdout, pipeWidth))()
 	defer replace(&reflow.Stderr, reflow.NewWriter(termtext.Stderr, pipeWidth))()
 	defer replace(&warnings.printed, map[string]bool{})()
-	defer i18n.Use(i18n.Language())
+	defer i18n.Use(i18n.Language())()
 
 	status = Main()
 	return out.String(), errOut.String(), status
