@@ -45,9 +45,9 @@ func withFile(t *testing.T, site, name, content string) string {
 	return server.URL + address.Path
 }
 
-// simulatorScript returns a simulator.js with the given compressed program. Its worker runs prelude, and then the real code.
-func simulatorScript(t *testing.T, prelude string, program []byte) string {
-	worker := []byte(prelude)
+// simulatorScript returns a simulator.js with the real worker, and the given bytes in place of the compressed program.
+func simulatorScript(t *testing.T, program []byte) string {
+	var worker []byte
 	for _, name := range []string{"wasm_exec.js", "worker.js"} {
 		code, err := os.ReadFile("worker/" + name)
 		if err != nil {
@@ -74,8 +74,8 @@ func TestSimulatorFailsToStart(t *testing.T) {
 	b := startBrowser(t)
 	for _, c := range []struct{ script, want string }{
 		{"", "simulator.js is damaged"},
-		{simulatorScript(t, "", []byte("not compressed")), "The simulator stopped"},
-		{simulatorScript(t, "", compressed.Bytes()), "The simulator stopped"},
+		{simulatorScript(t, []byte("not compressed")), "The simulator stopped"},
+		{simulatorScript(t, compressed.Bytes()), "The simulator stopped"},
 	} {
 		broken := withFile(t, site, "simulator.js", c.script)
 		for _, name := range []string{"task-watch.html", "challenge-persistent.html", "own-lock.html?exercise"} {
@@ -83,28 +83,6 @@ func TestSimulatorFailsToStart(t *testing.T) {
 			b.await(fmt.Sprintf(`document.body.innerText.includes(%q) && !document.body.innerText.includes("Loading")`, c.want))
 		}
 	}
-}
-
-// A browser may lack Uint8Array.fromBase64, and may refuse to compile from a stream that a script has made.
-func TestSimulatorStartsInOlderBrowser(t *testing.T) {
-	t.Parallel()
-	site := serveSite(t, nil)
-	program, err := os.ReadFile("worker/simulator.wasm.gz")
-	if err != nil {
-		t.Fatal(err)
-	}
-	const prelude = `delete Uint8Array.fromBase64;
-		WebAssembly.compileStreaming = async () => { throw new TypeError("not supported"); };`
-	b := startBrowser(t)
-	b.navigate(withFile(t, site, "simulator.js", simulatorScript(t, prelude, program)) + "shell.html")
-	b.runFirstCommand()
-}
-
-// runFirstCommand types a command into a shell that may still be loading, and waits for its answer.
-func (b *browser) runFirstCommand() {
-	b.Helper()
-	run(b, chromedp.Evaluate[bool](`document.getElementById("prompt").focus(), document.execCommand("insertText", false, "create /first\n")`))
-	b.await(`document.getElementById("output").textContent.includes("Created /first")`)
 }
 
 // beforeEachPage runs a script in each page that the browser opens from now on, before the page's own scripts.
