@@ -126,3 +126,10 @@ func BenchmarkFirstCommand(t *testing.B) {
 	t.ReportMetric(candidate/float64(t.N), "candidate-ms")
 	t.ReportMetric(candidate/baseline, "candidate/baseline")
 }
+
+// runFirstCommand types a command into a shell that may still be loading, and waits for its answer.
+func (b *browser) runFirstCommand() {
+	b.Helper()
+	run(b, chromedp.Evaluate[bool](`document.getElementById("prompt").focus(), document.execCommand("insertText", false, "create /first\n")`))
+	b.await(`document.getElementById("output").textContent.includes("Created /first")`)
+}
