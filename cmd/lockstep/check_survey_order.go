@@ -48,7 +48,7 @@ func (s *survey) runCases(ctx context.Context, w io.Writer) error {
 	sequence := lookahead.Sequence[premise, *caseRun]{
 		Tasks:   len(cases),
 		Workers: runtime.GOMAXPROCS(0),
-		Memory:  s.options.MostBytes,
+		Memory:  s.sharedMemory(),
 		Premise: func(i int) premise { return s.premiseOf(cases[i], unfinished) },
 		Try: func(ctx context.Context, i int, p premise, a *lookahead.Attempt) (*caseRun, error) {
 			return s.try(ctx, cases[i], p, a)
@@ -67,6 +67,18 @@ func (s *survey) runCases(ctx context.Context, w io.Writer) error {
 	s.untried = check.UntriedFaults(s.plan, tried)
 	s.skipped = slices.DeleteFunc(s.skipped, func(name string) bool { return slices.Contains(s.untried, name) })
 	return nil
+}
+
+// searchOverhead is the memory that a search has besides its estimate, mostly for the coroutines of its clients.
+const searchOverhead = 24 << 20
+
+// sharedMemory returns the limit for all running cases, or 0 if there is none. --memory omits the overhead of one search, so
+// only the others must fit theirs into it.
+func (s *survey) sharedMemory() int {
+	if s.options.MostBytes == 0 {
+		return 0
+	}
+	return s.options.MostBytes + searchOverhead
 }
 
 // premiseOf returns the premise that a case has if the unfinished main cases pass.
@@ -92,7 +104,7 @@ func (s *survey) try(ctx context.Context, c plannedCase, p premise, a *lookahead
 	r = &caseRun{checkCommand: *s.checkCommand, cmd: s.cmd, premise: p}
 	r.caseName = c.Name
 	r.attempt = a
-	r.options.OnMemory = a.Uses
+	r.options.OnMemory = func(bytes int) { a.Uses(bytes + searchOverhead) }
 	if p.piledUp {
 		r.options = r.options.AfterPile()
 	}
