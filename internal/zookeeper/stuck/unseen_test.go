@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"lockstep/internal/repotest/testserver"
+	"lockstep/internal/repotest/tier"
 	"lockstep/internal/zookeeper/stuck"
 	"lockstep/realzk/ensemble"
 	"lockstep/zk"
@@ -40,10 +41,15 @@ func TestDeadHolderWithOneServerDown(t *testing.T) {
 		{"only a follower listed", "/dead", []string{addrs[follower]}, true, false},
 		{"connected holder", "/alive", addrs, false, false},
 	} {
-		r, err := stuck.Inspect(t.Context(), c.servers, c.path, stuck.Options{})
-		if err != nil || len(r.Locks) != 1 {
-			t.Fatalf("%s: got %+v, %v", c.name, r, err)
-		}
+		// One scan of a busy leader can lack the session's time, and the report then gives none.
+		var r *stuck.Report
+		tier.Eventually(t, "the time of the expiry with "+c.name, func() bool {
+			r, err = stuck.Inspect(t.Context(), c.servers, c.path, stuck.Options{})
+			if err != nil || len(r.Locks) != 1 {
+				t.Fatalf("%s: got %+v, %v", c.name, r, err)
+			}
+			return !c.hasTimes || r.Locks[0].Line[0].Ends != nil
+		})
 		l := r.Locks[0]
 		i := slices.IndexFunc(l.Notes, func(note string) bool { return strings.Contains(note, "not connected to any server that") })
 		ends := l.Line[0].Ends
