@@ -117,7 +117,7 @@ func TestEditorRefusesUndecodableFiles(t *testing.T) {
 		if err := os.WriteFile(file, []byte(text), 0o666); err != nil {
 			t.Fatal(err)
 		}
-		d.press("E").expect(want)
+		d.press("E").expectWhole(want) // the length of the temporary path decides where it wraps
 		d.press("ctrl+s")
 		if got := readFile(t, file); got != text {
 			t.Errorf("the editor changed %q to %q", text, got)
