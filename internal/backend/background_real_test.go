@@ -10,6 +10,7 @@ import (
 
 	"lockstep/internal/backend"
 	"lockstep/internal/presentation/scene"
+	"lockstep/internal/repotest/fixture"
 	"lockstep/internal/repotest/testserver"
 	"lockstep/internal/repotest/tier"
 	"lockstep/internal/repotest/tracelaws"
@@ -83,14 +84,7 @@ func testLiveSnapshotsArePrefixes(t *testing.T, e *ensemble.Ensemble) {
 func testLiveStop(t *testing.T, e *ensemble.Ensemble) {
 	// The long wait ensures that the run cannot end before it is stopped.
 	const src = "title: T\nchapter: C\ngoal: G\nlock: queue\nprocesses: 1\nscript: [start: c1, until: c1 holds, wait: 1h]\n"
-	s, err := scenarios.Parse("wait.yaml", []byte(src))
-	if err != nil {
-		t.Fatal(err)
-	}
-	p, err := s.Bind(nil)
-	if err != nil {
-		t.Fatal(err)
-	}
+	p := fixture.Plan(t, src)
 	live := scenarios.RunInBackground(t.Context(), p, newRealBackend(t, p, e), 1)
 	defer live.Stop()
 	for deadline := time.Now().Add(liveTimeout); ; time.Sleep(time.Millisecond) {
@@ -117,7 +111,7 @@ func testLiveStop(t *testing.T, e *ensemble.Ensemble) {
 
 // A snapshot has the questions so far, and only the answers that the run has revealed.
 func testLiveQuestions(t *testing.T, e *ensemble.Ensemble) {
-	s, err := scenarios.Parse("ask.yaml", []byte(`
+	p := fixture.Plan(t, `
 title: T
 lock: queue
 processes: 2
@@ -129,14 +123,7 @@ script:
   - crash: c1
   - predict: {ask: "Who is next?", choices: [c1, c2], answer: = next_holder}
   - wait: 1h
-`))
-	if err != nil {
-		t.Fatal(err)
-	}
-	p, err := s.Bind(nil)
-	if err != nil {
-		t.Fatal(err)
-	}
+`)
 	live := scenarios.RunInBackground(t.Context(), p, newRealBackend(t, p, e), 1)
 	defer live.Stop()
 	var rec *scenarios.Recording

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"lockstep/internal/analysis/fact"
+	"lockstep/internal/repotest/fixture"
 	"lockstep/realzk/ensemble"
 	"lockstep/scenarios"
 	"lockstep/trace"
@@ -15,7 +16,7 @@ import (
 
 // A waiter can be told to give up, and narration tells that order from a timeout.
 func testGiveUpOnRealServers(t *testing.T, e *ensemble.Ensemble) {
-	s, err := scenarios.Parse("give-up.yaml", []byte(`
+	p := fixture.Plan(t, `
 title: T
 chapter: C
 goal: G
@@ -26,14 +27,7 @@ script: [{start: c1}, {until: c1 holds}, {start: c2}, {until: c2 waits}, {start:
   {start: c4}, {until: c4 failed}, {give up: c2}, {until: c2 idle},
   {release: c1}, {until: c3 holds}, {release: c3}]
 expect: ['acquired == ["c1", "c3"]']
-`))
-	if err != nil {
-		t.Fatal(err)
-	}
-	p, err := s.Bind(nil)
-	if err != nil {
-		t.Fatal(err)
-	}
+`)
 	w := newRealBackend(t, p, e)
 	if result, err := scenarios.Run(t.Context(), p, w, 1); err != nil || !result.OK() {
 		t.Errorf("got %+v and the error %v", result, err)
