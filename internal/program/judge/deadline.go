@@ -99,24 +99,29 @@ func (s *State) answersRefusal(c *Client) bool {
 	return c.wait.refusal != nil || foundTaken && !c.wait.hasBegun
 }
 
-// hasRunOutOfTime reports whether the error in e is the lock's way to give up after a long wait for another client.
-// A deadline can pass just after a notification, as when two waiters have the same one. So the cause of the error is left
-// open then, unless the lock is known to give up by itself.
+// hasRunOutOfTime reports whether the error in e is the lock's way to give up after a long acquire.
+// Only a wait for another client that nothing but time can have ended shows that the lock has a deadline. That deadline can
+// also pass just after a notification, as when two waiters have the same one, or during a delay by Lockstep or a busy machine.
+// So the cause of such an error is left open, unless the lock is known to give up by itself.
 func (s *State) hasRunOutOfTime(c *Client, e Event) bool {
-	if !s.hasWaitedLong(c, e) || c.mayFail() || IsProgrammingError(e.Text) || c.wait.refusal != nil {
+	isLongAcquire := c.Phase == trace.Acquiring && e.Took >= shortestDeadline
+	hasOtherCause := c.mayFail() || IsProgrammingError(e.Text) || c.wait.refusal != nil
+	if !isLongAcquire || hasOtherCause {
 		return false
 	}
-	if !c.wait.notified {
+	if !s.hadReasonToWait(c) {
+		return c.wasDelayed(e) && s.known.HasDeadline
+	}
+	if !c.wait.notified && e.Took-c.delay >= shortestDeadline {
 		s.Evidence.HasDeadline = true
 		s.known.HasDeadline = true
 	}
 	return s.known.HasDeadline
 }
 
-// hasWaitedLong reports whether the acquire of c, which ends in e, has had a reason to wait, and has waited long enough for
-// a deadline.
-func (s *State) hasWaitedLong(c *Client, e Event) bool {
-	if c.Phase != trace.Acquiring || !c.wait.hasBegun || e.Took-c.delay < shortestDeadline {
+// hadReasonToWait reports whether the acquire of c has waited for something that was in its way.
+func (s *State) hadReasonToWait(c *Client) bool {
+	if !c.wait.hasBegun {
 		return false
 	}
 	isInTheWay := func(o *Client) bool { return o != c && s.mayBeRecovering(o) }

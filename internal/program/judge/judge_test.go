@@ -146,6 +146,8 @@ const (
 	waiterWins   = "1 loses a-0; 2 notify; 2 list /l; 2 ok"
 	pastDeadline = queued + "2 delete b-1; 2 error-late busy"
 	wokenFails   = third + "2 delete b-1; 3 notify; 3 list /l; 3 delete c-2; 3 error-late busy"
+	delayedWait  = queued + "2 delayed 2500ms; 2 delete b-1; 2 error-late busy"
+	delayedStart = "1 acquire; 1 delayed 2500ms; 1 create a-0; 1 delete a-0; 1 error-late busy"
 	lockedOut    = queued + "1 release; 1 ok; 1 idle 3s; 2 delete b-1; 2 timeout"
 )
 
@@ -232,6 +234,8 @@ var rules = []struct{ name, script, want string }{
 	{"a programming error after a long wait", queued + "2 delete b-1; 2 error-late NameError", "error error 0 [error]"},
 	{"a slow error without a wait", held + "2 acquire; 2 list /l; 2 error-late busy", "error error 0 [error may-be-timeout]"},
 	{"a long wait without a holder", deadlocked + "1 error-late busy", "error error 0 [error may-be-timeout]"},
+	{"an error after a short wait and a long delay", delayedWait, "error error 0 [error may-be-timeout]"},
+	{"an error after a long delay alone", delayedStart, "error error 0 [error]"},
 	{"an error after a notification", wokenFails, "error error 0 [error]"},
 	{"a deadline after a notification and another wait", third + "2 delete b-1; 3 notify; 3 list /l; 3 watch a-0; 3 error-late busy", ""},
 	{"an error after a refused request", third + "2 delete b-1; 3 get b-1; 3 delete c-2; 3 error-late NoNode", "error error 0 [error]"},
@@ -553,6 +557,12 @@ func TestRecordsAreJudgedTogether(t *testing.T) {
 	}{
 		{"a call that can succeed when woken", []string{wokenGivesUp, handover}, nil},
 		{"a deadline that passes just after a notification", []string{wokenFails, pastDeadline}, nil},
+		{"a deadline that a delay has used up", []string{delayedWait, delayedStart, pastDeadline}, nil},
+		{"a lock with a deadline that fails without a wait or a delay",
+			[]string{"1 acquire; 1 create a-0; 1 idle 3s; 1 error-late broken", pastDeadline}, []string{"error error 0 [error]"}},
+		{"a lock with a deadline that fails on a deleted znode during a delay",
+			[]string{third + "3 delayed 2500ms; 2 delete b-1; 3 get b-1; 3 delete c-2; 3 error-late NoNode", pastDeadline},
+			[]string{"error error 0 [error]"}},
 		{"a lock that sleeps", []string{neverLooks, wakesUp}, nil},
 		{"a lock that sleeps, and polls a free lock", []string{pollsOn, wakesUp}, []string{"availability gives-up 0 [gave-up-in-stall]"}},
 		{"a waiter that succeeds only because its rival gives up",
