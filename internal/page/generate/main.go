@@ -36,7 +36,7 @@ var simulators = []target{
 func main() {
 	log.SetFlags(0)
 	log.SetPrefix("generate: ")
-	if err := copyRuntime(workerDir); err != nil {
+	if err := copyRuntime(); err != nil {
 		log.Fatal(err)
 	}
 	for _, t := range simulators {
@@ -47,7 +47,7 @@ func main() {
 }
 
 // copyRuntime copies the JavaScript half of Go's runtime, which must come from the toolchain that builds the simulators.
-func copyRuntime(dir string) error {
+func copyRuntime() error {
 	root, err := exec.Command("go", "env", "GOROOT").Output()
 	if err != nil {
 		return fmt.Errorf("go env GOROOT: %w", err)
@@ -56,7 +56,7 @@ func copyRuntime(dir string) error {
 	if err != nil {
 		return err
 	}
-	file := filepath.Join(dir, "wasm_exec.js")
+	file := filepath.Join(workerDir, "wasm_exec.js")
 	if old, _ := os.ReadFile(file); bytes.Equal(old, script) {
 		return nil // a new modification time would make "go test" repeat the tests that read the file
 	}
