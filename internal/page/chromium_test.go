@@ -185,6 +185,7 @@ func (c chromium) openTab(t *testing.T) *browser {
 	if _, err := chromedp.Call(tab, network.Disable, cdp.Empty{}); err != nil { // it would keep a copy of every response
 		t.Fatal(err)
 	}
+	b.saveData(true) // otherwise, the speed of the machine decides whether a page has warmed its simulator up
 	return b
 }
 

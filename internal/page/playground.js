@@ -1,8 +1,9 @@
 
 // The playground: a reader changes the run or its lock. Whatever comes of it is a run with a link of its own, so the browser's
-// Back undoes it. Runs are performed by the simulator, in a worker that is started when it is first needed.
+// Back undoes it. Runs are performed by the simulator, in a worker.
 
 const simulator = new lessonUI.Simulator(say);
+if (own.link?.startsWith("lesson=")) simulator.warmUp({ ask: "ideas", link: own.link, step: Math.ceil(own.steps.length / 2) });
 
 let navigation = new AbortController(); // cancels the requests of a history entry when the reader leaves it
 let dialogRequests = new AbortController();

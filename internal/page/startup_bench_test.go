@@ -3,6 +3,7 @@ package page_test
 import (
 	"fmt"
 	"testing"
+	"time"
 
 	"github.com/chromedp/cdproto/cdp"
 	"github.com/chromedp/cdproto/systeminfo"
@@ -12,15 +13,17 @@ import (
 // A firstWait is the wait for the first answer of a page's simulator.
 type firstWait struct {
 	name    string
-	from    string // the page that the learner is reading
-	action  string // JavaScript that starts the wait
-	arrived string // the condition that ends it
+	from    string        // the page that the learner is reading
+	reading time.Duration // before the wait, while the page warms its simulator up
+	action  string        // JavaScript that starts the wait
+	arrived string        // the condition that ends it
 }
 
 var firstWaits = []firstWait{
-	{"menu", "queue.html#" + queued, `document.getElementById("whatif").click()`, menuReady},
-	{"what-if", "queue.html", fmt.Sprintf(`location.hash = %q`, crashedWaiter), `run.moves && !awaited`},
-	{"editor", "crash-persistent.html", `edit()`, `bench.editor`},
+	{"menu", "queue.html#" + queued, 5 * time.Second, `document.getElementById("whatif").click()`, menuReady},
+	{"what-if", "queue.html", 5 * time.Second, fmt.Sprintf(`location.hash = %q`, crashedWaiter), `run.moves && !awaited`},
+	{"editor", "crash-persistent.html", 5 * time.Second, `edit()`, `bench.editor`},
+	{"editor-at-once", "crash-persistent.html", 0, `edit()`, `bench.editor`},
 }
 
 // A waitCost is measured in milliseconds. The CPU time is that of all of the browser's processes.
@@ -47,9 +50,7 @@ func (w firstWait) measure(t testing.TB, site string, total *waitCost) {
 	b := &browser{TB: t, ctx: c.firstTab}
 	b.do(chromedp.EmulateViewport(1280, 800))
 	b.navigate(site + w.from)
-	// The learner reads while the browser finishes its own start, and the page prefetches.
-	run(b, chromedp.Evaluate[bool](`setTimeout(() => { window.hasRead = true; }, 2000), true`))
-	b.await(`window.hasRead`)
+	time.Sleep(w.reading)
 
 	before := b.cpuSeconds()
 	run(b, chromedp.Evaluate[bool](fmt.Sprintf(`{

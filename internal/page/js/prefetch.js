@@ -3,10 +3,15 @@
 /** @type {Set<string>} */
 const requested = new Set();
 
+/** Reports whether the user has asked the browser to download as little as possible. */
+export function savesData() {
+  const { connection } = /** @type {{connection?: {saveData: boolean}}} */ (/** @type {unknown} */ (navigator));
+  return Boolean(connection?.saveData);
+}
+
 /** @param {string[]} urls */
 export function prefetch(urls) {
-  const { connection } = /** @type {{connection?: {saveData: boolean}}} */ (/** @type {unknown} */ (navigator));
-  if (!location.protocol.startsWith("http") || connection?.saveData) return;
+  if (!location.protocol.startsWith("http") || savesData()) return;
   for (const url of urls) {
     if (requested.has(url)) continue;
     requested.add(url);

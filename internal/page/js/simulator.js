@@ -2,6 +2,7 @@
 
 import { BusyNotice } from "./busy.js";
 import { byId, html } from "./dom.js";
+import { savesData } from "./prefetch.js";
 
 /** @import { Say } from "./dom.js" */
 
@@ -60,6 +61,11 @@ const grace = 300;
 /** The milliseconds between two checks of a running request. */
 const checkInterval = 100;
 
+/** The milliseconds before a warm-up. They leave a page time to draw itself, and spare one that the user only passes through. */
+const warmUpDelay = 500;
+
+/** @typedef {{ask: string} & Record<string, unknown>} Request simulator.Request in Go */
+
 /**
  * Reports whether a request has failed because it was canceled, by the user or through its signal.
  * @param {unknown} error
@@ -88,6 +94,9 @@ export class Simulator {
   /** Whether the user has canceled the last wait. A download may have stalled, so the next request repeats it. */
   #wasCanceled = false;
 
+  /** The first request that is needed makes a warm-up needless. */
+  #warmUp = new AbortController();
+
   #retries = new EventTarget();
   #notice;
   #say;
@@ -104,12 +113,37 @@ export class Simulator {
   }
 
   /**
+   * Starts the worker while the user reads, and has it answer a typical request, because a browser compiles each function at its
+   * first call. A phone or a tablet is spared the memory and the battery that this takes.
+   * @param {Request} request
+   */
+  warmUp(request) {
+    if (savesData() || matchMedia("(pointer: coarse)").matches) return;
+    const { signal } = this.#warmUp;
+    if (document.hidden) {
+      document.addEventListener("visibilitychange", () => this.warmUp(request), { once: true, signal });
+      return;
+    }
+    const ignoreFailure = () => {}; // a request that is needed starts again, and reports its own
+    setTimeout(() => this.#enqueue(request, { signal, isBackground: () => true }).catch(ignoreFailure), warmUpDelay);
+  }
+
+  /**
    * Sends a request and returns its response. A response that reports an error is thrown.
-   * @param {{ask: string} & Record<string, unknown>} request simulator.Request in Go
+   * @param {Request} request
    * @param {Options} options
    * @returns {Promise<any>}
    */
-  async ask(request, options = {}) {
+  ask(request, options = {}) {
+    this.#warmUp.abort();
+    return this.#enqueue(request, options);
+  }
+
+  /**
+   * @param {Request} request
+   * @param {Options} options
+   */
+  async #enqueue(request, options) {
     const { signal } = options;
     signal?.throwIfAborted();
     if (this.#wasCanceled) this.#retries.dispatchEvent(new Event("retry"));
