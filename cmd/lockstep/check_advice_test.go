@@ -167,6 +167,7 @@ func adviceSubjects(t *testing.T) map[string][]string {
 // TestAdviceWorks runs each command that check prints, and then each that those print. See make long SUITE=advice.
 func TestAdviceWorks(t *testing.T) {
 	tier.Slow(t)
+	t.Parallel()
 	subjects := adviceSubjects(t)
 	for _, name := range tier.Sample(t, 2, slices.Sorted(maps.Keys(subjects)), "advice") {
 		t.Run(name, func(t *testing.T) {
@@ -200,6 +201,7 @@ func (f *adviceFollower) next(c printedCheck) printedCheck {
 
 func TestLargeSearchIsOfferedBoundsThatFinish(t *testing.T) {
 	tier.Slow(t)
+	t.Parallel()
 	f := &adviceFollower{T: t, done: map[string]printedCheck{}}
 	for _, args := range []string{ // each limit is enough only for two clients
 		"queue-marked --all-faults --states 2500",
@@ -217,6 +219,7 @@ func TestLargeSearchIsOfferedBoundsThatFinish(t *testing.T) {
 
 // This lock's list of tries grows without end, so every limit on memory stops its search.
 func TestMemoryLimitLeadsToNoLargerOne(t *testing.T) {
+	t.Parallel()
 	out := string(runCheck(t, strings.Fields("../../internal/check/testdata/piles/variable.star --clients 2 --crash 1 --memory 2 --runs 1")...))
 	if !strings.Contains(out, "memory limit of 2 MB") || strings.Contains(out, "\nNext:") {
 		t.Errorf("want the limit as the reason, and no next command, got\n%s", out)
@@ -224,6 +227,7 @@ func TestMemoryLimitLeadsToNoLargerOne(t *testing.T) {
 }
 
 func TestSortingIsAdvisedWhereItHelps(t *testing.T) {
+	t.Parallel()
 	const recipe = `
 def acquire(my):
     my.node = create("n-", EPHEMERAL_SEQUENTIAL)
@@ -249,6 +253,7 @@ def release(my):
 
 func TestExtraCasesFinish(t *testing.T) {
 	tier.Slow(t)
+	t.Parallel()
 	for _, args := range []string{"semaphore", "semaphore --states 0"} {
 		if out := string(runCheck(t, surveyArgs(args)...)); strings.Contains(out, "INCONCLUSIVE") || strings.Contains(out, "--states 0") {
 			t.Errorf("%s: want every case decided, got\n%s", args, out)
@@ -258,6 +263,7 @@ func TestExtraCasesFinish(t *testing.T) {
 
 func TestPairsIncludeARestart(t *testing.T) {
 	tier.Slow(t)
+	t.Parallel()
 	got := checkJSON[surveyJSON](t, surveyArgs(adviceLocks+"name-as-mark.star --clients 2")...).Extras[0]
 	if got.Verdict != check.Fail || !strings.Contains(got.Warning, "restart") || !strings.HasPrefix(followCommand(t, got.Command), "FAIL") {
 		t.Errorf("want a failure with a restart, with a command that fails, got %+v", got)
@@ -265,6 +271,7 @@ func TestPairsIncludeARestart(t *testing.T) {
 }
 
 func TestUnusedPermitIsAWarning(t *testing.T) {
+	t.Parallel()
 	const warning = "keeps waiting although"
 	for lock, warns := range map[string]bool{adviceLocks + "idle-permit.star": true, "semaphore": false} {
 		out := strings.Join(strings.Fields(string(runCheck(t, lock, "--crash", "1", "--runs", "1"))), " ")
@@ -275,6 +282,7 @@ func TestUnusedPermitIsAWarning(t *testing.T) {
 }
 
 func TestSurveyIsShortAndNamesWhatStaysOpen(t *testing.T) {
+	t.Parallel()
 	out := string(runCheck(t, surveyArgs("queue --clients 2 --states 150")...))
 	words := strings.Join(strings.Fields(out), " ")
 	for _, reason := range []string{"reached its state limit", "which is not a proof"} {
@@ -313,6 +321,7 @@ func checkEndingNamesCases(t *testing.T, out string) string {
 // A lock that fails without faults fails in nearly every case, and in the same way.
 func TestAllFaultsAfterAFaultlessFailure(t *testing.T) {
 	tier.Slow(t)
+	t.Parallel()
 	out := string(runCheck(t, surveyArgs(adviceLocks+"lease-deleted.star --all-faults")...))
 	checkEndingNamesCases(t, out)
 	if n := strings.Count(out, " FAIL "); n < 10 {
@@ -324,6 +333,7 @@ func TestAllFaultsAfterAFaultlessFailure(t *testing.T) {
 }
 
 func TestFewerClientsAreAdvisedOnlyIfOneStillWaits(t *testing.T) {
+	t.Parallel()
 	for args, wantsAdvice := range map[string]bool{
 		"queue --clients 2 --states 20":      false,
 		"queue --clients 3 --states 100":     true,

@@ -13,6 +13,7 @@ import (
 // a server or another setting that only its lesson has.
 func TestBundledLocksNeedNoLesson(t *testing.T) {
 	tier.Slow(t)
+	t.Parallel()
 	files, err := filepath.Glob("../../lock/recipes/*.star")
 	if err != nil || len(files) == 0 {
 		t.Fatalf("found %d recipes: %v", len(files), err)

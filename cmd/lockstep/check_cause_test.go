@@ -38,6 +38,7 @@ var kindOfSample = map[string]cause.Kind{
 
 func TestCausesOfSamples(t *testing.T) {
 	tier.Slow(t)
+	t.Parallel()
 	table, err := os.ReadFile(filepath.Join(causesDir, "EXPECTED.tsv"))
 	if err != nil {
 		t.Fatal(err)
@@ -65,6 +66,7 @@ func TestCausesOfSamples(t *testing.T) {
 }
 
 func TestReportEndsWithTheCause(t *testing.T) {
+	t.Parallel()
 	got := string(runCheck(t, filepath.Join(causesDir, "timeout-leaves-znode.star"), "--crash", "1"))
 	want := `its acquire times out.
 
@@ -83,6 +85,7 @@ Lesson: ` + invocation() + ` play given-up
 }
 
 func TestExerciseDoesNotGiveTheFixAway(t *testing.T) {
+	t.Parallel()
 	args := []string{"--exercise", "own-lock", filepath.Join(causesDir, "no-recheck.star")}
 	text := string(runCheck(t, args...))
 	if !strings.Contains(text, "was still ahead") || !strings.Contains(text, "no-recheck.star:24: “wait(w)”") {
@@ -99,6 +102,7 @@ func TestExerciseDoesNotGiveTheFixAway(t *testing.T) {
 
 func TestSymptomsWithoutACause(t *testing.T) {
 	tier.Slow(t)
+	t.Parallel()
 	const cases = "../../internal/check/testdata/cases/"
 	for _, args := range []string{
 		"queue --expiry 1",
@@ -131,6 +135,7 @@ func TestSymptomsWithoutACause(t *testing.T) {
 }
 
 func TestDataThatDecidesNothingHidesNoCause(t *testing.T) {
+	t.Parallel()
 	got := checkJSON[check.Report](t, filepath.Join(causesDir, "persistent-with-note.star")).Cause
 	if got == nil || got.Kind != cause.CheckThenCreate {
 		t.Errorf("got %+v, want %s", got, cause.CheckThenCreate)
@@ -139,6 +144,7 @@ func TestDataThatDecidesNothingHidesNoCause(t *testing.T) {
 
 // The senior client repeats its create in each lap and ignores NodeExists, but waits only for the other client.
 func TestRepeatedCreateIsNoWait(t *testing.T) {
+	t.Parallel()
 	report := checkJSON[check.Report](t, filepath.Join(causesDir, "senior-waits-untimed.star"), "--clients", "2", "--crash", "1")
 	if report.Cause != nil {
 		t.Errorf("got the cause %+v, want none", report.Cause)

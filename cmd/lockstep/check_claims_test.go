@@ -34,6 +34,7 @@ func wantWords(t *testing.T, text string, wants ...string) {
 
 func TestSurveyNamesWhatItDidNotTry(t *testing.T) {
 	tier.Slow(t)
+	t.Parallel()
 	for lock, fault := range map[string]string{"queue-hardened-czxid": "partition", "redis": "clock-jump"} {
 		args := lock + " --all-faults --clients 2"
 		text := checkWords(t, args)
@@ -53,6 +54,7 @@ func TestSurveyNamesWhatItDidNotTry(t *testing.T) {
 // Only ZooKeeper has a flag for partitions.
 func TestOtherServicesAssumeNoPartition(t *testing.T) {
 	tier.Slow(t)
+	t.Parallel()
 	const assumption = "The network is never partitioned."
 	for args, assumes := range map[string]bool{
 		"redis": true, "redis --all-faults": true, "redlock": true, "table --crash 0": true, "queue": false,
@@ -64,11 +66,13 @@ func TestOtherServicesAssumeNoPartition(t *testing.T) {
 }
 
 func TestFailureNamesWhatItDidNotTry(t *testing.T) {
+	t.Parallel()
 	wantWords(t, checkWords(t, "queue-unchecked"), "FAIL", "Not tried: --lost-request,")
 }
 
 func TestAdviceEndsAfterFullPass(t *testing.T) {
 	tier.Slow(t)
+	t.Parallel()
 	f := &adviceFollower{T: t, done: map[string]printedCheck{}}
 	last := f.next(f.run(strings.Fields("queue-hardened-czxid --all-faults --clients 2 --runs 2")))
 	text := strings.Join(strings.Fields(last.text), " ")
@@ -79,6 +83,7 @@ func TestAdviceEndsAfterFullPass(t *testing.T) {
 }
 
 func TestOnlyUnavoidableOverlapIsCalledSo(t *testing.T) {
+	t.Parallel()
 	const claim = "No lock can prevent this"
 	source, err := os.ReadFile(unexplainedLocks + "renewal-stops.star")
 	if err != nil {
@@ -102,6 +107,7 @@ func TestOnlyUnavoidableOverlapIsCalledSo(t *testing.T) {
 }
 
 func TestAdviceToFenceWarnsOfRedisCounter(t *testing.T) {
+	t.Parallel()
 	const warning = "A failover can still roll that counter back"
 	wantWords(t, checkWords(t, unexplainedLocks+"redis-owner.star --clients 2 --expiry 1"), "my.fence", warning)
 	wantWords(t, checkWords(t, unexplainedLocks+"redis-owner-fenced.star --takeover 1 --writes"), "FAIL", "c1 → account write 150 with token 1",
@@ -113,6 +119,7 @@ func TestAdviceToFenceWarnsOfRedisCounter(t *testing.T) {
 
 func TestOneZnodeIsRuledOutBeforeOtherFixes(t *testing.T) {
 	tier.Slow(t)
+	t.Parallel()
 	const hint = "cannot rule out this race, but a queue can"
 	_, fix, _ := strings.Cut(checkWords(t, unexplainedLocks+"one-znode.star --all-faults"), "Fix:")
 	if !strings.Contains(fix, hint) || strings.Contains(fix, "Fix:") {
@@ -124,11 +131,13 @@ func TestOneZnodeIsRuledOutBeforeOtherFixes(t *testing.T) {
 }
 
 func TestRandomFailoversStateTheirLimit(t *testing.T) {
+	t.Parallel()
 	wantWords(t, checkWords(t, "redis-wait --takeover 1"), "INCONCLUSIVE", "A failover crashes only the master.")
 }
 
 func TestUnknownCauseShowsLastLines(t *testing.T) {
 	tier.Slow(t)
+	t.Parallel()
 	type line struct {
 		did  cause.Activity
 		code string
@@ -152,6 +161,7 @@ func TestUnknownCauseShowsLastLines(t *testing.T) {
 }
 
 func TestLastLinesShowWhoTookAHoldersLock(t *testing.T) {
+	t.Parallel()
 	for args, want := range map[string]struct {
 		did        cause.Activity
 		code, text string
@@ -172,6 +182,7 @@ func TestLastLinesShowWhoTookAHoldersLock(t *testing.T) {
 
 func TestLastLinesBlameOnlyTheRequestThatTookTheLock(t *testing.T) {
 	tier.Slow(t)
+	t.Parallel()
 	for args, want := range map[string][]string{
 		"counter-reset.star --expiry 1":       {"c1 overwrote c2: set(my.lock, 0)"},
 		"counter-deleted.star --expiry 1":     {"c1 deleted c2: delete(my.lock)"},
@@ -196,6 +207,7 @@ func TestLastLinesBlameOnlyTheRequestThatTookTheLock(t *testing.T) {
 }
 
 func TestUpdateOfALeaseIsNoDeletion(t *testing.T) {
+	t.Parallel()
 	text := checkWords(t, unexplainedLocks+"release-by-update.star --expiry 1")
 	wantWords(t, text, "c1 shortened c2's lease:")
 	if strings.Contains(text, "deleted") {

@@ -118,6 +118,7 @@ func sampleAnswers(t *testing.T, hardest string, n int) []string {
 // The law: the default check finds all that the course finds.
 func TestCheckFindsWhatTheCourseFinds(t *testing.T) {
 	tier.Slow(t)
+	t.Parallel()
 	own := sampleAnswers(t, "own-lock.wrong-two-predecessors.star", 4)
 	hardened := sampleAnswers(t, "harden.wrong-plain-delete-in-give-up.star", 1)
 	for _, file := range append(own, hardened...) {

@@ -19,6 +19,7 @@ import (
 
 func TestDefaultCheckNamesTheBug(t *testing.T) {
 	tier.Slow(t)
+	t.Parallel()
 	for lock, test := range map[string]struct{ row, says string }{
 		surveyLocks + "recheck-once.star":               {"crash FAIL more clients hold the lock", "its acquire returned although c1's lock-0 still existed"},
 		surveyLocks + "no-sync-fenced.star --clients 2": {"lagging-server FAIL a client waits forever", "Call sync()"},
@@ -43,6 +44,7 @@ func TestDefaultCheckNamesTheBug(t *testing.T) {
 }
 
 func TestOneCrashIsOneCrash(t *testing.T) {
+	t.Parallel()
 	for _, flags := range []string{"--crash 1", "--crash 1 --clients 4"} {
 		if got := checkJSON[check.Report](t, surveyArgs(surveyLocks+"recheck-once.star "+flags)...); got.Verdict != string(check.Pass) {
 			t.Errorf("%s: got %s: %s", flags, got.Verdict, got.Found)
@@ -52,6 +54,7 @@ func TestOneCrashIsOneCrash(t *testing.T) {
 
 func TestSoundLockWithoutTokensHasNoBug(t *testing.T) {
 	tier.Slow(t)
+	t.Parallel()
 	for _, lock := range []string{"queue-marked --clients 2", "redisson --clients 2"} {
 		out, err := executeCheck(t, surveyArgs(lock)...)
 		if err != nil || !strings.Contains(string(out), "\nNEEDS FENCING: no bug was found, but") || strings.Contains(string(out), "wakeup") {
@@ -62,6 +65,7 @@ func TestSoundLockWithoutTokensHasNoBug(t *testing.T) {
 
 func TestDefaultJSONDescribesTheDecidingCase(t *testing.T) {
 	tier.Slow(t)
+	t.Parallel()
 	for _, test := range []struct {
 		lock    string
 		verdict check.Status
@@ -91,6 +95,7 @@ func TestDefaultJSONDescribesTheDecidingCase(t *testing.T) {
 
 func TestSavePrefersTwoHolders(t *testing.T) {
 	tier.Slow(t)
+	t.Parallel()
 	for lock, want := range map[string]string{
 		"herd":                     "more clients hold the lock", // although an earlier case has failed
 		"queue --clients 2":        "a client waits forever",     // although a later case needs fencing
@@ -112,6 +117,7 @@ func TestSavePrefersTwoHolders(t *testing.T) {
 // Like redis, this lock stalls behind its own lease after a lost reply and a timeout. A longer run with both has two holders.
 func TestStallHidesNoViolation(t *testing.T) {
 	tier.Slow(t)
+	t.Parallel()
 	const recipe = `
 service = "redis"
 load("redis.star", "UNLOCK", "release")
@@ -144,6 +150,7 @@ def give_up(my):
 
 func TestOnlySomeCasesUseManyClients(t *testing.T) {
 	tier.Slow(t)
+	t.Parallel()
 	for flags, others := range map[string]int{"": 3, "--all-faults": 4} {
 		args := surveyArgs("queue-marked --clients 4 " + flags)
 		for _, row := range checkJSON[surveyReport](t, args...).Cases {
@@ -166,6 +173,7 @@ func TestOnlySomeCasesUseManyClients(t *testing.T) {
 }
 
 func TestUnsupportedFeatureIsNoVerdict(t *testing.T) {
+	t.Parallel()
 	source, err := os.ReadFile(surveyLocks + "unsupported.star")
 	if err != nil {
 		t.Fatal(err)

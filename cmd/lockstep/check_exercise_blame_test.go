@@ -36,6 +36,7 @@ func explanations(t *testing.T, lesson, file string) (printed, shown string) {
 }
 
 func TestVerdictMarksTheCallOfAGivenHelper(t *testing.T) {
+	t.Parallel()
 	markInLoop := applyEdits(t, fixture.LessonPlan(t, "orphan").Starter(), []string{
 		`my.place = create("lock-",`, "p = \"lock-\" + unique() + \"-\"\n    my.place = find(p) or create(p,"})
 	for _, test := range []struct {
@@ -60,6 +61,7 @@ func TestVerdictMarksTheCallOfAGivenHelper(t *testing.T) {
 
 func TestVerdictSaysWhyAPassedStageFails(t *testing.T) {
 	tier.Slow(t)
+	t.Parallel()
 	for answer, want := range map[string]string{
 		"plain-delete-in-give-up": "combines their faults",
 		"zxid-low32":              "tries harder runs",

@@ -8,6 +8,7 @@ import (
 )
 
 func TestInterruptGrading(t *testing.T) {
+	t.Parallel()
 	const answer = "../../lock/recipes/queue.star"
 	term := startTerminal(t, nil, append([]string{"check", "--exercise", "given-up"}, slices.Repeat([]string{answer}, 2000)...)...)
 	term.wait("RIGHT")

@@ -24,6 +24,7 @@ func adviceSample(t *testing.T, name string, edits ...string) string {
 // leads to.
 func TestAdviceSuitsTheLock(t *testing.T) {
 	tier.Slow(t)
+	t.Parallel()
 	const (
 		oneZnodeRace  = "lock in one znode cannot rule out this race, but a queue can"
 		modesHint     = "define share(my) to return 1 for a reader and places for a writer"

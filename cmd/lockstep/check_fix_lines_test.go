@@ -191,6 +191,7 @@ func bundledSource(t *testing.T, lock string) string {
 // TestPrintedFixesHardenAQueue follows the reports of the default check until it passes.
 func TestPrintedFixesHardenAQueue(t *testing.T) {
 	tier.Slow(t)
+	t.Parallel()
 	sortsByName := applyEdits(t, readFixFile(t).Locks["guarded"],
 		[]string{` + unique() + "-"`, "", `by_number(children(), "lock-")`, "sorted(children())"})
 	for name, lock := range map[string]string{
@@ -226,6 +227,7 @@ func followFixes(t *testing.T, lock, flags string) {
 
 // TestFixUsesTheRecipesNames also requires that the lines repair each way of spelling the create.
 func TestFixUsesTheRecipesNames(t *testing.T) {
+	t.Parallel()
 	const create = `my.place = create("lock-", EPHEMERAL_SEQUENTIAL)`
 	for _, test := range []struct {
 		name  string
@@ -256,6 +258,7 @@ func TestFixUsesTheRecipesNames(t *testing.T) {
 }
 
 func TestFixWithoutKnownNamesIsInWords(t *testing.T) {
+	t.Parallel()
 	c := fixCase{Flags: "--lost-reply 1 --clients 2"}
 	got, _ := c.judge(t, readFixFile(t).Locks["nested"])
 	if got == nil || showsLines(got.Fix) {
@@ -266,6 +269,7 @@ func TestFixWithoutKnownNamesIsInWords(t *testing.T) {
 
 func TestCauseIsSaidOnceAndBriefly(t *testing.T) {
 	tier.Slow(t)
+	t.Parallel()
 	for _, test := range []struct {
 		args, once string
 		maxLines   int
@@ -297,6 +301,7 @@ func wantShort(t *testing.T, text string, maxLines int) {
 
 func TestFencingFixCanBeTypedIn(t *testing.T) {
 	tier.Slow(t)
+	t.Parallel()
 	locks := readFixFile(t).Locks
 	for name, lock := range map[string]string{
 		"unfenced":   readCauseSample(t, "unfenced.star"),
@@ -317,6 +322,7 @@ func TestFencingFixCanBeTypedIn(t *testing.T) {
 
 // TestFencingAdviceNamesTheNumber also checks the recipe that the advice names, and the lock on which its lesson opens.
 func TestFencingAdviceNamesTheNumber(t *testing.T) {
+	t.Parallel()
 	for _, test := range []struct{ lock, number, example string }{
 		{"queue", "czxid", ""},
 		{"redis", "INCR", "redis-fenced-atomic"},

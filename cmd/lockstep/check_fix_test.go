@@ -232,6 +232,7 @@ func (c *fixCase) isCostly(lock cause.Locks) bool {
 // the hardest fixes and a smaller sample.
 func TestFixes(t *testing.T) {
 	tier.Slow(t)
+	t.Parallel()
 	file := readFixFile(t)
 	all := tier.Range(0, len(file.Cases)-1)
 	proved, compared := tier.Sample(t, len(all)/8, all, "proved fixes"), tier.Sample(t, 2, all, "compared fixes")
@@ -305,6 +306,7 @@ func readCauseSample(t *testing.T, name string) string {
 // TestUnsafeFixIsDetected applies the fix for a queue to a shared znode.
 func TestUnsafeFixIsDetected(t *testing.T) {
 	tier.Slow(t)
+	t.Parallel()
 	got := new(fixCase).worsenedCases(t, readCauseSample(t, "fix-retry-before.star"), readCauseSample(t, "fix-retry-after.star"))
 	if want := []string{"lost-reply", "lost-connection"}; !slices.Equal(got, want) {
 		t.Errorf("got the worsened cases %q, want %q", got, want)
@@ -314,6 +316,7 @@ func TestUnsafeFixIsDetected(t *testing.T) {
 // TestSuccessiveFixes follows two printed fixes in a lock that has no other protection against lost messages.
 func TestSuccessiveFixes(t *testing.T) {
 	tier.Slow(t)
+	t.Parallel()
 	const deleteIfMine = `
     while True:
         retry(sync)
@@ -333,6 +336,7 @@ func TestSuccessiveFixes(t *testing.T) {
 }
 
 func TestFixSuitsTheLock(t *testing.T) {
+	t.Parallel()
 	withoutSearch := applyEdits(t, readCauseSample(t, "fix-no-sync.star"), []string{"retry(children)", "[]"})
 	for _, test := range []struct{ lock, fault, want string }{
 		{"herd", "--lost-request", "if not znode or znode.ephemeralOwner != session_id():"},
@@ -349,6 +353,7 @@ func TestFixSuitsTheLock(t *testing.T) {
 }
 
 func TestEveryOfferHasAnExample(t *testing.T) {
+	t.Parallel()
 	file := readFixFile(t)
 	tested := map[string]cause.Locks{}
 	for _, c := range file.Cases {
@@ -370,6 +375,7 @@ func TestEveryOfferHasAnExample(t *testing.T) {
 }
 
 func TestEveryCauseHasItsMessageAndLesson(t *testing.T) {
+	t.Parallel()
 	for _, kind := range cause.Kinds() {
 		if (cause.Cause{Kind: kind}).English() == "" {
 			t.Errorf("%s has no message", kind)

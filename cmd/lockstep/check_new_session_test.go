@@ -13,6 +13,7 @@ import (
 
 func TestNewSessionVerdicts(t *testing.T) {
 	tier.Slow(t)
+	t.Parallel()
 	for _, test := range []struct {
 		args    string
 		verdict check.Status
@@ -66,6 +67,7 @@ func TestNewSessionVerdicts(t *testing.T) {
 }
 
 func TestNewSessionIsOfferedAfterAnExpiry(t *testing.T) {
+	t.Parallel()
 	for args, want := range map[string]string{
 		"herd --expiry 1":    " check herd --clients=2 --expiry=1 --runs=1 --new-session\n",
 		"herd --crash 1":     "",
@@ -80,6 +82,7 @@ func TestNewSessionIsOfferedAfterAnExpiry(t *testing.T) {
 }
 
 func TestNewSessionAppliesToAllFaults(t *testing.T) {
+	t.Parallel()
 	got := checkJSON[struct{ Cases []surveyRow }](t, "herd", "--all-faults", "--new-session", "--runs", "1")
 	for _, row := range got.Cases {
 		if row.Case == "expiry" && row.Verdict == string(check.Fail) && strings.Contains(row.Command, "--new-session") {
@@ -91,6 +94,7 @@ func TestNewSessionAppliesToAllFaults(t *testing.T) {
 
 // The saved scenario has the option, so its clients continue after an expiry.
 func TestNewSessionCounterexampleIsSaved(t *testing.T) {
+	t.Parallel()
 	file := filepath.Join(t.TempDir(), "bug.yaml")
 	runCheck(t, "herd", "--new-session", "--save", file)
 	if got := checkJSON[check.Report](t, file, "--expiry", "1"); got.Cause == nil || got.Cause.Kind != cause.LateDelete {
@@ -99,6 +103,7 @@ func TestNewSessionCounterexampleIsSaved(t *testing.T) {
 }
 
 func TestNewSessionNeedsAZooKeeperRecipe(t *testing.T) {
+	t.Parallel()
 	for args, want := range map[string]string{
 		"redis":                    "--new-session does not apply to redis",
 		"redlock":                  "--new-session does not apply to redlock",
@@ -114,6 +119,7 @@ func TestNewSessionNeedsAZooKeeperRecipe(t *testing.T) {
 
 func TestManualsEpochLockSurvivesANewSession(t *testing.T) {
 	tier.Slow(t)
+	t.Parallel()
 	page, err := os.ReadFile("../../docs/recipes-zookeeper.md")
 	if err != nil {
 		t.Fatal(err)

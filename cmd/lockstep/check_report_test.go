@@ -25,6 +25,7 @@ func wantMatches(t *testing.T, out []byte, patterns ...string) {
 
 func TestDefaultCheckJudgesTokensAndOperators(t *testing.T) {
 	tier.Slow(t)
+	t.Parallel()
 	hardened, err := os.ReadFile(surveyLocks + "hardened.star")
 	if err != nil {
 		t.Fatal(err)
@@ -51,6 +52,7 @@ func TestDefaultCheckJudgesTokensAndOperators(t *testing.T) {
 
 func TestHardenedQueuesAreProved(t *testing.T) {
 	tier.Slow(t)
+	t.Parallel()
 	notes := map[string]string{"queue-hardened-czxid": ""}
 	for _, flags := range smallAndDefault(t, " --clients 2 --runs 1") {
 		notes[surveyLocks+"hardened.star"+flags] = ""
@@ -75,6 +77,7 @@ func TestHardenedQueuesAreProved(t *testing.T) {
 }
 
 func TestFailureWithoutFaultsEndsTheCheck(t *testing.T) {
+	t.Parallel()
 	args := surveyArgs(surveyLocks + "missed-wakeup.star --clients 2")
 	wantMatches(t, runCheck(t, args...), `^Case +Verdict\nno-faults +FAIL.*\n( .*\n)?\nFAIL: .*the faults were not tried`, `\nNot tried: +--crash, `)
 	got := checkJSON[surveyReport](t, args...)
@@ -89,6 +92,7 @@ func TestFailureWithoutFaultsEndsTheCheck(t *testing.T) {
 
 func TestCasesAfterAFailureStopEarly(t *testing.T) {
 	tier.Slow(t)
+	t.Parallel()
 	const file = courseAnswers + "harden.wrong-plain-delete.star"
 	args := surveyArgs(file + " --rounds 2")
 	wantMatches(t, runCheck(t, args...), `(?s)\nlost-request +FAIL.*INCONCLUSIVE +stopped early; --all-faults`)
@@ -101,6 +105,7 @@ func TestCasesAfterAFailureStopEarly(t *testing.T) {
 
 func TestEveryCaseIsARowOrNotTried(t *testing.T) {
 	tier.Slow(t)
+	t.Parallel()
 	cases := strings.Fields(`no-faults crash lost-request lost-reply lost-connection expiry restart delete partition timeout
 		second-round operator-write fault-pairs lagging-server new-session`)
 	for _, args := range []string{"half-hardened.star --clients 2", "half-hardened.star --rounds 1 --clients 1", "missed-wakeup.star"} {
@@ -117,6 +122,7 @@ func TestEveryCaseIsARowOrNotTried(t *testing.T) {
 
 func TestReportFitsAScreen(t *testing.T) {
 	tier.Slow(t)
+	t.Parallel()
 	for _, args := range []string{"queue --runs 1", "herd --runs 1", "redis --runs 1", "queue-hardened-czxid"} {
 		lock, _, _ := strings.Cut(args, " ")
 		out := string(runCheck(t, strings.Fields(args)...))
@@ -129,6 +135,7 @@ func TestReportFitsAScreen(t *testing.T) {
 }
 
 func TestOnlyParticularAssumptionsArePrinted(t *testing.T) {
+	t.Parallel()
 	args := surveyArgs(surveyLocks + "ttl.star --crash 1 --clients 2")
 	if out := string(runCheck(t, args...)); !strings.Contains(out, "extendedTypesEnabled") || strings.Contains(out, "single server") {
 		t.Errorf("want the server's setting, and no general assumption, in:\n%s", out)
@@ -137,6 +144,7 @@ func TestOnlyParticularAssumptionsArePrinted(t *testing.T) {
 }
 
 func TestProgressNamesTheCase(t *testing.T) {
+	t.Parallel()
 	c := checkCommand{caseName: "lost-reply"}
 	if got, want := c.progressLine(check.Size{States: 1200, Depth: 7}), "lost-reply: 1,200 states, depth 7, 0 MB"; got != want {
 		t.Errorf("got %q, want %q", got, want)

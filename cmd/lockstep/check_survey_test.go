@@ -29,6 +29,7 @@ func followCommand(t *testing.T, command string) string {
 
 func TestSurveyRetriesAfterATimeout(t *testing.T) {
 	tier.Slow(t)
+	t.Parallel()
 	for _, file := range []string{"again-early-count.star", "asked-flag.star"} {
 		for flags, want := range map[string]check.Status{"": check.Fail, "--again 0": check.Pass} {
 			got := checkJSON[surveyJSON](t, surveyArgs(surveyLocks+file+" --clients 2 "+flags)...)
@@ -45,6 +46,7 @@ func TestSurveyRetriesAfterATimeout(t *testing.T) {
 
 func TestExtraCasesShowTheirRuns(t *testing.T) {
 	tier.Slow(t)
+	t.Parallel()
 	for _, test := range []struct {
 		args, name, shows string
 		fails             bool
@@ -70,6 +72,7 @@ func TestExtraCasesShowTheirRuns(t *testing.T) {
 // No flags select the clients c1 and c11, and --tui would open an earlier failure.
 func TestExtraCaseNamesNoCommandOfAnotherRun(t *testing.T) {
 	tier.Slow(t)
+	t.Parallel()
 	got := checkJSON[surveyJSON](t, surveyArgs(surveyLocks+"name-prefix.star --clients 2")...).Extras[0]
 	if got.Case != "fault-pairs" || got.Verdict != check.Fail || got.Warning == "" || got.Command != "" {
 		t.Errorf("got %+v, want a failure with a description, but no command", got)
@@ -78,6 +81,7 @@ func TestExtraCaseNamesNoCommandOfAnotherRun(t *testing.T) {
 
 func TestSurveyEndsWithAVerdictAndANextStep(t *testing.T) {
 	tier.Slow(t)
+	t.Parallel()
 	for _, test := range []struct {
 		args, verdict, next string
 		succeeds            bool
@@ -101,6 +105,7 @@ func TestSurveyEndsWithAVerdictAndANextStep(t *testing.T) {
 
 func TestSurveyKeepsItsVerdictIfAnExtraCaseReachesItsLimit(t *testing.T) {
 	tier.Slow(t)
+	t.Parallel()
 	out, err := executeCheck(t, surveyArgs("queue-hardened-czxid --clients 2 --states 2000 --strict")...)
 	if want := regexp.MustCompile(`(?s)\nfault-pairs +INCONCLUSIVE.*\nPASS: .*fault-pairs`); err != nil || !want.Match(out) {
 		t.Errorf("got %v after\n%s", err, out)
@@ -109,6 +114,7 @@ func TestSurveyKeepsItsVerdictIfAnExtraCaseReachesItsLimit(t *testing.T) {
 
 func TestSurveyPassesTheLockToCopy(t *testing.T) {
 	tier.Slow(t)
+	t.Parallel()
 	const name = "queue-hardened-czxid"
 	if _, err := executeCheck(t, "nosuch"); err == nil || !strings.Contains(err.Error(), name) {
 		t.Errorf("the list of locks lacks %s: %v", name, err)
@@ -122,6 +128,7 @@ func TestSurveyPassesTheLockToCopy(t *testing.T) {
 
 func TestSurveyCombinesFaultsInEachMode(t *testing.T) {
 	tier.Slow(t)
+	t.Parallel()
 	got := checkJSON[surveyJSON](t, surveyArgs("readwrite --clients 2")...).Extras[0]
 	if got.Case != "fault-pairs" || got.Verdict != check.Pass {
 		t.Errorf("got %+v, want a pass although two readers never contend", got)
@@ -129,6 +136,7 @@ func TestSurveyCombinesFaultsInEachMode(t *testing.T) {
 }
 
 func TestSurveyOmitsNeedlessAssumptions(t *testing.T) {
+	t.Parallel()
 	for name, needless := range map[string]string{"redis": "never stale", "queue": "opens no new session"} {
 		if out := string(runCheck(t, surveyArgs(name+" --clients 1")...)); strings.Contains(out, needless) {
 			t.Errorf("%s: want no %q in\n%s", name, needless, out)
@@ -137,6 +145,7 @@ func TestSurveyOmitsNeedlessAssumptions(t *testing.T) {
 }
 
 func TestNeedsFencingSaysWhatToDo(t *testing.T) {
+	t.Parallel()
 	out := string(runCheck(t, "queue", "--expiry", "1", "--clients", "2", "--runs", "1"))
 	if !strings.Contains(out, "my.fence") || !strings.HasSuffix(out, " play gc-pause --set fenced=true\n") {
 		t.Errorf("want my.fence and the lesson in\n%s", out)
@@ -150,6 +159,7 @@ func TestNeedsFencingSaysWhatToDo(t *testing.T) {
 
 func TestSurveyUsesTheSmallerTimeout(t *testing.T) {
 	tier.Slow(t)
+	t.Parallel()
 	for given, want := range map[string]string{"500ms": "--give-up 500ms ", "3s": "--give-up 1s "} {
 		got := checkJSON[surveyJSON](t, surveyArgs(surveyLocks+"again-early-count.star --clients 2 --states 500 --give-up "+given)...)
 		failsOnTimeout := func(row surveyRow) bool {
@@ -163,6 +173,7 @@ func TestSurveyUsesTheSmallerTimeout(t *testing.T) {
 
 func TestSurveyCombinesFaultsWithAShortTimeout(t *testing.T) {
 	tier.Slow(t)
+	t.Parallel()
 	got := checkJSON[surveyJSON](t, surveyArgs(surveyLocks+"pair-give-up-no-retry.star --clients 2 --give-up 500ms")...).Extras[0]
 	if !strings.Contains(got.Bounds, "timeout") {
 		t.Errorf("want a timeout among the faults, got %+v", got)
@@ -170,6 +181,7 @@ func TestSurveyCombinesFaultsWithAShortTimeout(t *testing.T) {
 }
 
 func TestSurveyDropsAnUnsupportedRetry(t *testing.T) {
+	t.Parallel()
 	out := runCheck(t, surveyArgs("../../internal/check/testdata/exercises/given-up.inconclusive-stop.star --clients 2 --rounds 1")...)
 	if !regexp.MustCompile(`(?s)\ntimeout +PASS.*\nRetry:.*stop\(\)`).Match(out) {
 		t.Errorf("want a pass, and the reason for no retry, in\n%s", out)
@@ -178,6 +190,7 @@ func TestSurveyDropsAnUnsupportedRetry(t *testing.T) {
 
 func TestSurveyRowsNameWhatGrows(t *testing.T) {
 	tier.Slow(t)
+	t.Parallel()
 	out := runCheck(t, surveyArgs("../../internal/check/testdata/piles/spare-places.star --clients 2 --rounds 1")...)
 	if !regexp.MustCompile(`\nno-faults +INCONCLUSIVE.*\n.*/lock/q-N(.*\n)+crash +INCONCLUSIVE +as for no-faults`).Match(out) {
 		t.Errorf("want the znodes in the row, got\n%s", out)

@@ -49,6 +49,7 @@ func (r corpusRow) isProof() bool {
 // default number of random runs.
 func TestCheckCorpusVerdicts(t *testing.T) {
 	tier.Slow(t)
+	t.Parallel()
 	rows := readCorpus(t)
 	withAllRuns := tier.Sample(t, 10, rows, "corpus")
 	for _, row := range rows {
@@ -73,6 +74,7 @@ func TestCheckCorpusVerdicts(t *testing.T) {
 
 func TestAllFaultsObeysExplicitBounds(t *testing.T) {
 	tier.Slow(t)
+	t.Parallel()
 	const dir = "../../internal/check/testdata/bounds/"
 	for _, test := range []struct {
 		args, name string

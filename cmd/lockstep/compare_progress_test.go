@@ -8,6 +8,7 @@ import (
 )
 
 func TestCompareProgress(t *testing.T) {
+	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {
 		var out strings.Builder
 		start := time.Now()

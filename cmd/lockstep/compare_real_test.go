@@ -31,6 +31,7 @@ func TestCompareTUIOnRealServers(t *testing.T) {
 
 // The sizes come from ZooKeeper's wire format, for a path without a chroot.
 func TestCompareMeasuresBytes(t *testing.T) {
+	t.Parallel()
 	const (
 		path         = 4 + len("/lock/lock-node")
 		request      = 4 + 8 + path                 // length, header and path

@@ -10,6 +10,7 @@ import (
 )
 
 func TestCompareTUI(t *testing.T) {
+	t.Parallel()
 	term := startTerminal(t, nil, "compare", "herd", "queue", "--tui", "--n", "2,5")
 	term.wait("herd vs. queue")
 	term.press("w")
@@ -30,6 +31,7 @@ func TestCompareTUI(t *testing.T) {
 }
 
 func TestInterruptStepMode(t *testing.T) {
+	t.Parallel()
 	term := startTerminal(t, nil, "run", "queue", "--step")
 	term.wait("5 clients request")
 	term.press("\n")
@@ -42,6 +44,7 @@ func TestInterruptStepMode(t *testing.T) {
 
 // Any two scenarios can be compared, but the chart appears only if both have a parameter n.
 func TestCompareTUIWithoutChart(t *testing.T) {
+	t.Parallel()
 	file := filepath.Join(t.TempDir(), "mine.yaml")
 	scenario := "title: Mine\nchapter: Mine\ngoal: One alone.\nprocesses: 1\nlock: queue\nscript:\n  - start: all\n  - until: settled\n"
 	if err := os.WriteFile(file, []byte(scenario), 0o666); err != nil {
@@ -61,6 +64,7 @@ func TestCompareTUIWithoutChart(t *testing.T) {
 }
 
 func TestCompareTUIPlaysRequestedSize(t *testing.T) {
+	t.Parallel()
 	for _, flags := range []string{"--n 20", "--n 30,20", "--set n=20 --n 2,3"} {
 		term := startTerminal(t, nil, strings.Fields("compare herd queue --tui --no-quiz "+flags)...)
 		term.wait("herd vs. queue")

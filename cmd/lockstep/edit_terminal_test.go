@@ -26,6 +26,7 @@ func startEditor(t *testing.T, script string) *terminal {
 
 // The editor controls the terminal while it runs. Afterwards the player takes it back and re-enables the mouse.
 func TestExternalEditor(t *testing.T) {
+	t.Parallel()
 	term := startEditor(t, `echo "given $1"; sed 's/^            wait(departure)$/&; return "woken"/' "$2" >"$2.new" && mv "$2.new" "$2"`)
 	term.wait("given --wait")
 	term.wait("queue.star changed")
@@ -40,6 +41,7 @@ func TestExternalEditor(t *testing.T) {
 
 // Ctrl-C in the editor ends only the editor. A second Ctrl-C in the player ends the program.
 func TestInterruptWhileEditing(t *testing.T) {
+	t.Parallel()
 	term := startEditor(t, "echo here; exec sleep 1000")
 	term.wait("here")
 	term.press(ctrlC)
@@ -53,6 +55,7 @@ func TestInterruptWhileEditing(t *testing.T) {
 
 // The built-in editor keeps a draft when a signal ends the program.
 func TestDraftIsSavedOnSignal(t *testing.T) {
+	t.Parallel()
 	for _, s := range []syscall.Signal{syscall.SIGTERM, syscall.SIGHUP} {
 		if signal.Ignored(s) { // SIGHUP under nohup
 			continue

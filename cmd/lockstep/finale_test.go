@@ -86,6 +86,7 @@ func TestFinaleOnOneServer(t *testing.T) {
 
 func TestInterruptedFinaleLeavesNoServer(t *testing.T) {
 	testserver.NeedZooKeeper(t)
+	t.Parallel()
 	for what, seen := range map[string]string{"while the servers start": "starting", "while it runs": "HOLDER"} {
 		t.Run(what, func(t *testing.T) {
 			t.Parallel()

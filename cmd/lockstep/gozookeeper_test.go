@@ -15,6 +15,7 @@ var fullSuite = flag.Bool("gozookeeper", false, "run go-zookeeper's own tests, a
 // TestServePassesGoZookeeperTests runs go-zookeeper's unmodified integration tests against lockstep serve.
 func TestServePassesGoZookeeperTests(t *testing.T) {
 	tier.Slow(t)
+	t.Parallel()
 	dir, err := filepath.Abs("testdata/gozookeeper")
 	if err != nil {
 		t.Fatal(err)

@@ -61,6 +61,7 @@ func TestPageReportsErrorOfLessonNotTask(t *testing.T) {
 }
 
 func TestInterruptedPageLeavesNoFile(t *testing.T) {
+	t.Parallel()
 	dir := t.TempDir()
 	ctx, cancel := context.WithCancel(t.Context())
 	defer cancel()

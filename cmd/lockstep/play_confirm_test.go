@@ -28,6 +28,7 @@ func serverDirs(t *testing.T, tmp string) (names []string) {
 
 func TestConfirmKeyReusesAndStopsOneServer(t *testing.T) {
 	testserver.NeedZooKeeper(t)
+	t.Parallel()
 	tmp := t.TempDir()
 	term := startTerminal(t, []string{"TMPDIR=" + tmp}, challengeWinArgs...)
 	var servers [][]string
@@ -53,6 +54,7 @@ func TestConfirmKeyReusesAndStopsOneServer(t *testing.T) {
 
 func TestInterruptStopsTheServerOfTheConfirmKey(t *testing.T) {
 	testserver.NeedZooKeeper(t)
+	t.Parallel()
 	tmp := t.TempDir()
 	term := startTerminal(t, []string{"TMPDIR=" + tmp}, challengeWinArgs...)
 	term.wait("real ZooKeeper")
@@ -66,6 +68,7 @@ func TestInterruptStopsTheServerOfTheConfirmKey(t *testing.T) {
 }
 
 func TestConfirmKeySaysHowToGetZooKeeper(t *testing.T) {
+	t.Parallel()
 	saved := filepath.Join(t.TempDir(), "found.yaml")
 	env := []string{"JAVA_HOME=", "ZOOKEEPER_HOME=" + t.TempDir(), "PATH=" + t.TempDir()}
 	for _, args := range [][]string{challengeWinArgs, {"check", "queue-by-name", "--tui", "--save", saved}, {"play", saved}} {

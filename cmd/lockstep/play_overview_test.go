@@ -10,6 +10,7 @@ import (
 
 func TestNamedServiceIsPlayedAlone(t *testing.T) {
 	testserver.NeedRedis(t)
+	t.Parallel()
 	lesson, err := scenarios.Lesson("failover")
 	if err != nil {
 		t.Fatal(err)

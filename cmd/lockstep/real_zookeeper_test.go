@@ -54,6 +54,7 @@ func TestRunOnEnsemble(t *testing.T) {
 // Ctrl-C ends a run at any stage and stops its servers.
 func TestInterruptOnEnsemble(t *testing.T) {
 	testserver.NeedZooKeeper(t)
+	t.Parallel()
 	for what, stage := range map[string]struct{ on, seen string }{
 		"while the servers start": {"ensemble:3", "starting 3"},
 		"while it runs":           {"ensemble:1", "ready after"}, // TestInterruptedFinaleLeavesNoServer has three

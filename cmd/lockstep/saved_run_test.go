@@ -16,6 +16,7 @@ import (
 
 // A live run on real servers can be saved, and then replayed without the servers.
 func TestSaveLiveRun(t *testing.T) {
+	t.Parallel()
 	e := testserver.ZooKeeper(t, ensemble.Config{Servers: 1, TickTime: 500 * time.Millisecond})
 	path := filepath.Join(t.TempDir(), "real.trace")
 	term := startTerminal(t, nil, "play", "queue", "--set", "n=2", "--no-quiz", "--on", "zk://"+e.Addrs()[0], "--save", path)
@@ -50,6 +51,7 @@ func TestSaveLiveRun(t *testing.T) {
 
 // A link opens at its step. Pressing y copies a link to the terminal's clipboard, and the link is also printed on exit.
 func TestOpenAndCopyLink(t *testing.T) {
+	t.Parallel()
 	term := startTerminal(t, nil, "play", "https://example.org/queue.html#lesson=queue,set=n=3,step=4", "--no-quiz", "--base", "https://example.org")
 	term.wait("step 4/")
 	term.press("\x1b[C")
@@ -65,6 +67,7 @@ func TestOpenAndCopyLink(t *testing.T) {
 
 // Package locktest wrote this file for a lock whose Acquire returns an error. The run has no recipe, and its clients report their phases.
 func TestOpenTraceOfGoTest(t *testing.T) {
+	t.Parallel()
 	path, err := filepath.Abs("testdata/locktest.trace")
 	if err != nil {
 		t.Fatal(err)

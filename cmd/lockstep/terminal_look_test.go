@@ -36,6 +36,7 @@ func (t *terminal) colors() (text, background []ansi.Color) {
 // The colors of the home screen suit what the terminal says about itself, even if it says so after the first frame.
 func TestTerminalColours(t *testing.T) {
 	tier.Slow(t)
+	t.Parallel()
 	const (
 		themeCyan, midToneBlue, darkBlue, lightBlue = ansi.IndexedColor(6), ansi.IndexedColor(32), ansi.IndexedColor(26), ansi.IndexedColor(117)
 		black, white                                = ansi.IndexedColor(16), ansi.IndexedColor(231)
@@ -85,6 +86,7 @@ func includes(colors []ansi.Color, want ansi.Color) bool {
 
 // A terminal that draws lines two cells wide gets the ASCII signs, unless the user has chosen.
 func TestWideLines(t *testing.T) {
+	t.Parallel()
 	for _, c := range []struct{ flag, position, want string }{
 		{"", "\x1b[7;3R", "+ help"},
 		{"", "\x1b[7;2R", "╭ help"},
@@ -107,6 +109,7 @@ func TestWideLines(t *testing.T) {
 
 // GNU Screen would give an erased cell its own background.
 func TestPaintedBackgroundInScreen(t *testing.T) {
+	t.Parallel()
 	term := startTerminal(t, []string{"TERM=screen", "TMUX=", "NO_COLOR="}, "--light")
 	term.wait("quit") // on the last line
 	term.mu.Lock()

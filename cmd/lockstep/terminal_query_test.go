@@ -22,6 +22,7 @@ func startAfterTyping(t *testing.T, typed string, args ...string) *terminal {
 }
 
 func TestCommandWithoutScreenLeavesTerminalAlone(t *testing.T) {
+	t.Parallel()
 	for _, command := range []string{"--version", "list", "run herd", "check queue --crash 1"} {
 		term := startAfterTyping(t, "next command\r", strings.Fields(command)...)
 		term.wait("left over: [next command]")
@@ -33,6 +34,7 @@ func TestCommandWithoutScreenLeavesTerminalAlone(t *testing.T) {
 }
 
 func TestLineModeReadsWhatWasTypedAhead(t *testing.T) {
+	t.Parallel()
 	term := startAfterTyping(t, "\rq\rnext command\r", "run", "queue", "--step", "--no-quiz")
 	term.wait("c1 creates the sequential znode") // the second step
 	term.wait("left over: [next command]")
@@ -43,6 +45,7 @@ func TestLineModeReadsWhatWasTypedAhead(t *testing.T) {
 }
 
 func TestScreenReadsWhatWasTypedAhead(t *testing.T) {
+	t.Parallel()
 	term := startAfterTyping(t, "/herd\r\r")
 	term.wait("The herd")
 	term.wait("step 1/")
@@ -55,6 +58,7 @@ func TestScreenReadsWhatWasTypedAhead(t *testing.T) {
 
 // The answer arrives only after the first frame, and still counts. So the program has neither waited for it nor given up.
 func TestFirstFrameDoesNotWaitForTerminal(t *testing.T) {
+	t.Parallel()
 	term := startTerminal(t, []string{"TERM=xterm-256color"}, "play", "queue")
 	term.wait("╭ why")
 	term.press("\x1b[5;3R")

@@ -163,6 +163,7 @@ const (
 )
 
 func TestTerminalScreens(t *testing.T) {
+	t.Parallel()
 	term := startTerminal(t, nil)
 	term.wait("Start the course")
 	term.press("m3" + arrowRight) // the first lesson of chapter 3
@@ -179,6 +180,7 @@ func TestTerminalScreens(t *testing.T) {
 }
 
 func TestPlayASCIIWithoutColour(t *testing.T) {
+	t.Parallel()
 	term := startTerminal(t, []string{"NO_COLOR=1"}, "play", "queue", "--ascii")
 	term.wait("The queue")
 	term.wait("why")
@@ -198,6 +200,7 @@ func TestPlayASCIIWithoutColour(t *testing.T) {
 }
 
 func TestTerminalRestoredOnExit(t *testing.T) {
+	t.Parallel()
 	term := startTerminal(t, nil)
 	term.wait("Start the course")
 	term.press(ctrlC)
@@ -223,6 +226,7 @@ func TestTerminalRestoredOnExit(t *testing.T) {
 
 // A dumb terminal gets its own error message, rather than the one for redirected output.
 func TestDumbTerminal(t *testing.T) {
+	t.Parallel()
 	term := startTerminal(t, []string{"TERM=dumb"}, "play", "queue")
 	term.wait("terminal, but TERM is dumb; for plain text,")
 	term.wait("run queue --step")
@@ -231,6 +235,7 @@ func TestDumbTerminal(t *testing.T) {
 
 // A single signal ends the program even while it is blocked writing to a full pipe.
 func TestSignalWhilePrinting(t *testing.T) {
+	t.Parallel()
 	for _, format := range []string{"text", "events"} {
 		cmd := programCommand(t, "run", "herd", "--set", "n=60", "--format", format) // prints more than a pipe can buffer
 		out, err := cmd.StdoutPipe()
@@ -250,6 +255,7 @@ func TestSignalWhilePrinting(t *testing.T) {
 
 // If its output cannot be written, step mode exits instead of waiting for input.
 func TestStepModeExitsOnWriteError(t *testing.T) {
+	t.Parallel()
 	full, err := os.OpenFile("/dev/full", os.O_WRONLY, 0)
 	if err != nil {
 		t.Skipf("this system has no /dev/full to simulate a full disk: %v", err)
