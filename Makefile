@@ -36,12 +36,12 @@ packages:
 	else echo "already installed: $(PACKAGES)"; fi
 
 # TESTFLAGS are passed to go test, as in make test TESTFLAGS=-json, and TESTED selects the packages. The slowest start first,
-# and more run at once than there are cores, because many tests wait for servers.
+# and more run at once than there are cores, because many tests wait for servers. Vetting is left to make check.
 SLOWEST = ./cmd/lockstep ./internal/page ./internal/program
 AT_ONCE = $$(($$(getconf _NPROCESSORS_ONLN) + 2))
 TESTED = $(SLOWEST) ./...
 test: simulator ## Run all tests, except those whose server is missing
-	go test -timeout 1h -p $(AT_ONCE) -parallel $(AT_ONCE) $(TESTFLAGS) $(TESTED)
+	GOGC=$${GOGC:-400} go test -vet=off -timeout 1h -p $(AT_ONCE) -parallel $(AT_ONCE) $(TESTFLAGS) $(TESTED)
 
 LONG = internal/repotest/long.mk
 long: ## Run a long suite with SUITE=NAME, or list them
