@@ -25,8 +25,9 @@ import (
 func TestWholeCourse(t *testing.T) {
 	tier.Slow(t)
 	t.Parallel()
-	config := t.TempDir()
-	home := []string{"XDG_CONFIG_HOME=" + config, "HOME=" + t.TempDir(), "EDITOR=", "VISUAL="}
+	dir := t.TempDir()
+	config := filepath.Join(dir, "Library", "Application Support") // where macOS keeps it
+	home := []string{"XDG_CONFIG_HOME=" + config, "HOME=" + dir, "EDITOR=", "VISUAL="}
 	chapters := course.Chapters()
 	last := len(chapters) - 1
 	played := append(tier.FirstAndSample(t, 1, tier.Range(0, last-1), "chapters"), last)

@@ -18,6 +18,7 @@ func (b *browser) newTab() *browser {
 	ctx, closeTab := chromedp.NewContext(b.ctx)
 	b.Cleanup(closeTab)
 	tab := newBrowser(b.TB, ctx)
+	tab.saveData(true)
 	if usesStandIn {
 		tab.supportStandIn()
 	}
