@@ -22,6 +22,7 @@ type inquiry struct {
 	cancel  func()
 	result  *confirmation // nil until the violation has recurred
 	dropped bool          // the violation did not recur, or another inquiry covers it
+	excused bool          // it did not recur because later runs have excused it
 }
 
 func (q *inquiry) pending() bool { return q.result == nil && !q.dropped }
@@ -85,16 +86,19 @@ func (ch *checker) judged() []judge.RecordedViolation {
 	return judge.Findings(records, ch.known)
 }
 
-// dropExcused removes the inquiries whose confirmed violations later runs have excused, and reports whether there were any.
+// dropExcused removes the inquiries whose violations later runs have excused, and reports whether there were any.
 func (ch *checker) dropExcused() bool {
 	ch.mu.Lock()
 	defer ch.mu.Unlock()
 	before := len(ch.inquiries)
 	ch.inquiries = slices.DeleteFunc(ch.inquiries, func(q *inquiry) bool {
-		return q.result != nil && judge.Judge(q.result.record, ch.known).Violation == nil
+		return q.excused || q.result != nil && ch.excuses(q.result.record)
 	})
 	return len(ch.inquiries) < before
 }
+
+// excuses reports whether a record has no violation, by what is known now.
+func (ch *checker) excuses(r *judge.Record) bool { return judge.Judge(r, ch.known).Violation == nil }
 
 // finishInquiries waits for the inquiries. One whose violation was excused may have covered other violations that still stand,
 // so it then investigates those. It leaves that to the next search if there is one, because that may discard the excuse.
@@ -150,7 +154,16 @@ func (s *search) investigate(q *inquiry, suspect *run) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if q.pending() && q.ctx.Err() == nil {
-		q.dropped = true
+		s.abandon(q, suspect, small)
+	}
+}
+
+// abandon ends an inquiry whose violation did not recur. That casts no doubt on the search if the replays knew more about the
+// lock than the suspect did. A violation that rests on time may still call for a more patient search.
+func (s *search) abandon(q *inquiry, suspect *run, small Schedule) {
+	q.dropped = true
+	q.excused = !suspect.verdict.Violation.Timed && s.excuses(suspect.record)
+	if !q.excused {
 		s.reject(suspect, small)
 	}
 }

@@ -212,6 +212,31 @@ func TestRejectedViolationHasASchedule(t *testing.T) {
 	}
 }
 
+func TestExcusedSuspectDoesNotRepeatTheSearch(t *testing.T) {
+	suspect := new(run)
+	suspect.record = &judge.Record{Events: []judge.Event{
+		{Kind: judge.Open},
+		{Kind: judge.Succeeded},
+		{Kind: judge.Acquire},
+		{Kind: judge.Delayed, Took: 900 * time.Millisecond},
+		{Kind: judge.Failed, Took: time.Second, Text: "busy"},
+	}}
+	suspect.verdict = judge.Judge(suspect.record, judge.Knowledge{})
+	for _, hasDeadline := range []bool{false, true} {
+		s := &search{checker: new(checker), stop: func() {}}
+		s.out.rejected = map[judge.Property]Schedule{}
+		q := s.openInquiry(t.Context(), suspect.verdict.Violation)
+		s.known.HasDeadline = hasDeadline
+		s.abandon(q, suspect, nil)
+		if isDoubted := len(s.out.rejected) > 0; s.repeat == hasDeadline || isDoubted == hasDeadline {
+			t.Errorf("with a deadline = %t: repeats the search = %t, doubts = %t", hasDeadline, s.repeat, isDoubted)
+		}
+		if got := s.dropExcused(); got != hasDeadline {
+			t.Errorf("with a deadline = %t: reexamines the other suspects = %t", hasDeadline, got)
+		}
+	}
+}
+
 func TestAllowedExitIsShown(t *testing.T) {
 	out := &CheckResult{rejected: map[judge.Property]Schedule{judge.NoExit: mustParse(t, "1o")}}
 	out.add(&result{allowedExit: errors.New("exit status 2\npanic: index out of range")})
