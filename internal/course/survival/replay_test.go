@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"lockstep/internal/course"
+	"lockstep/internal/repotest/fixture"
 	"lockstep/internal/repotest/tier"
 	"lockstep/scenarios"
 )
@@ -28,19 +29,6 @@ const (
 	timesOut    = `c2's acquire times out`
 	losesCreate = `c1 creates \S+\. (c1 loses its connection\. )?The reply to c1 is lost`
 )
-
-func bindLesson(t *testing.T, name string) *scenarios.Plan {
-	t.Helper()
-	lesson, err := scenarios.Lesson(name)
-	if err != nil {
-		t.Fatal(err)
-	}
-	p, err := lesson.Bind(nil)
-	if err != nil {
-		t.Fatal(err)
-	}
-	return p
-}
 
 func must(t *testing.T) func(*scenarios.Plan, error) *scenarios.Plan {
 	return func(p *scenarios.Plan, err error) *scenarios.Plan {
@@ -101,7 +89,7 @@ var unexplained = map[string]string{
 func TestRightAnswers(t *testing.T) {
 	tier.Slow(t)
 	for _, name := range scenarios.Names() {
-		p := bindLesson(t, name)
+		p := fixture.LessonPlan(t, name)
 		if p.Exercise.Solution == nil {
 			continue
 		}
@@ -152,7 +140,7 @@ func copyOf(t *testing.T, lesson, code string) *scenarios.Plan {
 
 func TestCopiedLessonsKeepTheirSentences(t *testing.T) {
 	for _, name := range scenarios.Names() {
-		p := bindLesson(t, name)
+		p := fixture.LessonPlan(t, name)
 		if p.Exercise.Solution == nil {
 			continue
 		}
@@ -196,7 +184,7 @@ func TestUnusualStyles(t *testing.T) {
 	for name, want := range styles {
 		t.Run(name, func(t *testing.T) {
 			lesson, _, _ := strings.Cut(name, "--")
-			answer := must(t)(bindLesson(t, lesson).WithLock("testdata/" + name + ".star"))
+			answer := must(t)(fixture.LessonPlan(t, lesson).WithLock("testdata/" + name + ".star"))
 			for _, p := range []*scenarios.Plan{answer, copyOf(t, lesson, answer.Recipe.Inlined())} {
 				replays := replaysOf(t, p)
 				if got := sentences(replays); !slices.EqualFunc(got, want, strings.Contains) {
@@ -239,7 +227,7 @@ func TestOtherScenarios(t *testing.T) {
 			t.Errorf("%s\n got %q\nwant %q", text, got, c.want)
 		}
 	}
-	if got := sentences(replaysOf(t, bindLesson(t, "barrier"))); !slices.Equal(got, []string{"In this run, no client fails."}) {
+	if got := sentences(replaysOf(t, fixture.LessonPlan(t, "barrier"))); !slices.Equal(got, []string{"In this run, no client fails."}) {
 		t.Errorf("a recipe that is not a lock gets %q", got)
 	}
 }
@@ -247,7 +235,7 @@ func TestOtherScenarios(t *testing.T) {
 // The starters do not survive their lessons, so no sentence may say that they do.
 func TestNoSentenceForABrokenLock(t *testing.T) {
 	for name := range faults {
-		p := bindLesson(t, name)
+		p := fixture.LessonPlan(t, name)
 		if p.Exercise.Stages != nil {
 			continue
 		}
@@ -255,7 +243,7 @@ func TestNoSentenceForABrokenLock(t *testing.T) {
 			t.Errorf("%s: %q", name, got)
 		}
 	}
-	unfenced := replaysOf(t, must(t)(bindLesson(t, "harden").WithScript("own.star", bindLesson(t, "own-lock").Exercise.Solution.Inlined())))
+	unfenced := replaysOf(t, must(t)(fixture.LessonPlan(t, "harden").WithScript("own.star", fixture.LessonPlan(t, "own-lock").Exercise.Solution.Inlined())))
 	if slices.ContainsFunc(unfenced, func(r Replay) bool { return r.Stage == "A fencing token" }) {
 		t.Error("a lock without a token has a replay for the last stage")
 	}
@@ -266,7 +254,7 @@ func TestFailuresAreReportedOnce(t *testing.T) {
 		`"a".nope()`:              "A replay with your lock stopped: mine.star:3:",
 		`while True: exists("a")`: "more than 50000 events",
 	} {
-		answer := must(t)(bindLesson(t, "own-lock").WithScript("mine.star", "def release(my): pass\ndef acquire(my):\n    "+body+"\n"))
+		answer := must(t)(fixture.LessonPlan(t, "own-lock").WithScript("mine.star", "def release(my): pass\ndef acquire(my):\n    "+body+"\n"))
 		replays, failures := Of(t.Context(), answer)
 		if replays != nil || len(failures) != 1 || !strings.Contains(failures[0], want) {
 			t.Errorf("%s: got %q and the failures %q, want only %q", body, sentences(replays), failures, want)
