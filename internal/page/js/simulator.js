@@ -64,7 +64,7 @@ const checkInterval = 100;
 /** The milliseconds before a warm-up. They leave a page time to draw itself, and spare one that the user only passes through. */
 const warmUpDelay = 500;
 
-/** @typedef {{ask: string} & Record<string, unknown>} Request simulator.Request in Go */
+/** @typedef {{ask: string} & Record<string, unknown>} SimulatorRequest simulator.Request in Go */
 
 /**
  * Reports whether a request has failed because it was canceled, by the user or through its signal.
@@ -115,7 +115,7 @@ export class Simulator {
   /**
    * Starts the worker while the user reads, and has it answer a typical request, because a browser compiles each function at its
    * first call. A phone or a tablet is spared the memory and the battery that this takes.
-   * @param {Request} request
+   * @param {SimulatorRequest} request
    */
   warmUp(request) {
     if (savesData() || matchMedia("(pointer: coarse)").matches) return;
@@ -130,7 +130,7 @@ export class Simulator {
 
   /**
    * Sends a request and returns its response. A response that reports an error is thrown.
-   * @param {Request} request
+   * @param {SimulatorRequest} request
    * @param {Options} options
    * @returns {Promise<any>}
    */
@@ -140,7 +140,7 @@ export class Simulator {
   }
 
   /**
-   * @param {Request} request
+   * @param {SimulatorRequest} request
    * @param {Options} options
    */
   async #enqueue(request, options) {
