@@ -202,6 +202,9 @@ func (g *gameWatcher) check() {
 func (g *gameWatcher) checkFrame() {
 	g.Helper()
 	uitest.CheckSize(g.T, g.view, g.w, g.h)
+	if g.look.Signs != look.ASCII && !g.isSmall() {
+		teatest.CheckLayout(g.T, g.view)
+	}
 	if got := g.findMenu(); got != g.menu {
 		g.fail("the menu has moved from %v to %v", g.menu, got)
 	}
@@ -217,8 +220,8 @@ func (g *gameWatcher) checkFrame() {
 		}
 		return
 	}
-	if size := topology.Size(g.pictureRows); size != topology.Compact && size != topology.Boxed {
-		g.fail("the picture has %d rows", size)
+	if g.pictureRows < int(topology.Compact) {
+		g.fail("the picture has %d rows", g.pictureRows)
 	}
 	picture := g.lines()[1 : 1+g.pictureRows]
 	if !strings.Contains(picture[0], " ZooKeeper ") {
@@ -335,7 +338,7 @@ func (g *gameWatcher) checkWin() {
 // readable, and the menu stays in its place. The picture's own test checks that the clients do too.
 func TestChallengesAreWhole(t *testing.T) {
 	tier.Slow(t)
-	for _, window := range [][2]int{{80, 24}, {120, 36}} {
+	for _, window := range [][2]int{tier.SmallWindow, tier.MediumWindow, tier.LargeWindow} {
 		watchGames(t, Options{}, window[0], window[1], func(g *gameWatcher) {
 			g.playToWin()
 			g.playAtRandom()
@@ -369,15 +372,16 @@ func TestKeyResizesTheChallengePicture(t *testing.T) {
 	for _, test := range []struct {
 		w, h          int
 		before, after topology.Size
+		spareRows     int
 	}{
-		{60, 18, topology.Compact, topology.Boxed},
-		{80, 24, topology.Compact, topology.Boxed},
-		{120, 36, topology.Boxed, topology.Compact},
+		{60, 18, topology.Compact, topology.Boxed, 0},
+		{80, 24, topology.Compact, topology.Boxed, 0},
+		{120, 36, topology.Boxed, topology.Compact, 1},
 	} {
 		g := watchGame(t, Options{}, "queue-unchecked", test.w, test.h)
 		for _, want := range []topology.Size{test.before, test.after, test.before} {
-			if got := g.countPictureRows(); got != int(want) {
-				g.fail("the picture has %d rows, want %d", got, want)
+			if got := g.countPictureRows(); got != int(want)+test.spareRows {
+				g.fail("the picture has %d rows, want %d", got, int(want)+test.spareRows)
 			}
 			g.expect("6 crash c3")
 			g.press("T")

@@ -10,6 +10,7 @@ import (
 	"lockstep/internal/i18n"
 	"lockstep/internal/presentation/chart"
 	"lockstep/internal/presentation/quiz"
+	"lockstep/internal/repotest/teatest"
 	"lockstep/internal/repotest/tier"
 	"lockstep/internal/repotest/uitest"
 	"lockstep/internal/text/cells"
@@ -90,6 +91,7 @@ func readComparison(t *testing.T, runs [2]*scenarios.Recording, entrants []chart
 		t.Errorf("the comparison asks before it tells:\n%s", screens[0])
 	}
 	for _, screen := range screens {
+		teatest.CheckLayout(t, screen)
 		checkQuestionStandsAlone(t, screen, quiz.Format(opts.Look, "title"))
 	}
 	squeeze := strings.NewReplacer(" ", "", "\u00a0", "", "\n", "", "│", "").Replace

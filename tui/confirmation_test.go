@@ -358,9 +358,10 @@ func TestConfirmationHasThePictureAboveItsVerdict(t *testing.T) {
 	d := startShow(t, uitest.Record(t, "queue", "n", "3"))
 	d.opts.Confirmer = agreeing()
 	d.press("Z", "gave the same")
-	for _, window := range []tea.WindowSizeMsg{size(80, 24), size(120, 36)} {
+	for window, height := range map[tea.WindowSizeMsg]int{size(80, 24): 10, size(120, 36): 0} {
 		d.send(window)
-		steady := teatest.SteadyPicture{Height: 10, Clients: []string{"c1", "c2", "c3"}}
+		teatest.CheckLayout(t, d.screen())
+		steady := teatest.SteadyPicture{Height: height, Clients: []string{"c1", "c2", "c3"}}
 		steady.Check(t, d.screen())
 		d.expectText("the end of the run")
 	}

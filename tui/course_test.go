@@ -19,6 +19,7 @@ import (
 	"lockstep/internal/repotest/teatest"
 	"lockstep/internal/repotest/tier"
 	"lockstep/internal/repotest/uitest"
+	"lockstep/internal/text/cells"
 	"lockstep/tui/internal/player"
 )
 
@@ -429,6 +430,18 @@ func TestChallengesInCourse(t *testing.T) {
 }
 
 // At 80×24, a task's output has the whole width, and each step appears once.
+// taskFrameText is like text, without a tree that is at the left of a task.
+func (d *driver) taskFrameText() string {
+	lines := strings.Split(uitest.Plain(d.View()), "\n")
+	if tree, _, isBeside := strings.Cut(lines[1], "╮╭"); isBeside {
+		console := slices.IndexFunc(lines, func(line string) bool { return strings.HasPrefix(line, "╭ shell") })
+		for i := range console {
+			lines[i] = cells.TruncateLeft(lines[i], cells.Width(tree)+1)
+		}
+	}
+	return strings.Join(strings.Fields(strings.ReplaceAll(strings.Join(lines, " "), "│", "")), " ")
+}
+
 func TestTaskScreen(t *testing.T) {
 	for _, it := range course.Items() {
 		if it.Kind != course.Type {
@@ -436,16 +449,15 @@ func TestTaskScreen(t *testing.T) {
 		}
 		d := startAt(t, freshHome(t), it.ID())
 		s := d.top().(*shellScreen)
-		d.expectText(s.Task().Text)
-		picture := "╭ ZooKeeper"
-		if it.Name == "tree" {
-			picture = "╰ app"
+		if !strings.Contains(d.taskFrameText(), s.Task().Text) {
+			t.Errorf("the task's text is not whole:\n%s", uitest.Plain(d.View()))
 		}
 		for _, line := range s.Task().Solution {
-			d.expectAfter(picture, line, "enter")
+			d.expectAfter("╭ ZooKeeper", line, "enter")
 			uitest.CheckSize(t, d.View(), 80, 24)
 			p, _ := s.Progress()
-			if n := strings.Count(d.text(), s.Task().Summary(p)); n != 1 || strings.Contains(d.text(), "╮╭") {
+			hasWideOutput := regexp.MustCompile(`(?m)^[╭├] shell `).MatchString(uitest.Plain(d.View()))
+			if n := strings.Count(d.taskFrameText(), s.Task().Summary(p)); n != 1 || !hasWideOutput {
 				t.Errorf("the step appears %d times, or the output is narrow:\n%s", n, uitest.Plain(d.View()))
 			}
 		}

@@ -26,6 +26,8 @@ var (
 	// englishWords matches words that occur in nearly every English sentence, but not in names or commands.
 	englishWords       = regexp.MustCompile(`[ │]([Tt]he|an|is|are|was|has|of|to|its?|and|by|with|without|clients?) [a-z]`)
 	leadingPunctuation = regexp.MustCompile(`(?m)(^|│) *[，。、；：？！）]`)
+	// codePane matches the lock's code, whose keywords are English.
+	codePane = regexp.MustCompile(`╭ 代码 [^╰]*`)
 )
 
 // checkScreen checks an 80×24 screen for English, bad line breaks and misaligned pane borders.
@@ -37,7 +39,7 @@ func checkScreen(t *testing.T, screen string) {
 func checkScreenOfWidth(t *testing.T, screen string, width int) {
 	t.Helper()
 	for _, re := range []*regexp.Regexp{englishWords, leadingPunctuation} {
-		if found := re.FindString(screen); found != "" {
+		if found := re.FindString(codePane.ReplaceAllString(screen, "")); found != "" {
 			t.Fatalf("found %q:\n%s", found, screen)
 		}
 	}

@@ -69,7 +69,11 @@ func (a *App) openFromOverview(request overviewscreen.Open) tea.Cmd {
 	}
 	p.GoToStep(request.Step)
 	cmd := a.push(p)
-	if request.Action == keys.None {
+	switch request.Action {
+	case keys.None:
+		return cmd
+	case keys.Code:
+		p.AskForCode()
 		return cmd
 	}
 	key, _ := click.ParseKey(keys.Player.Key(request.Action))

@@ -16,6 +16,7 @@ import (
 	"lockstep/internal/i18n"
 	"lockstep/internal/presentation/chart"
 	"lockstep/internal/presentation/look"
+	"lockstep/internal/repotest/tier"
 	"lockstep/internal/repotest/uitest"
 	"lockstep/scenarios"
 	"lockstep/tui/internal/compare"
@@ -24,17 +25,25 @@ import (
 // A readmePicture is a screen of the command that precedes it in the READMEs.
 type readmePicture struct {
 	name, command string
+	window        [2]int
 	keys          []string
 	want          string // on the screen, in any language
 	open          func(*testing.T, Options) *App
 }
 
+// The windows of the pictures are as narrow as their screens allow, so that a page need not shrink them.
+var (
+	readmeWindow          = [2]int{88, 26}
+	readmeCodeWindow      = [2]int{100, 38}
+	readmeLifelinesWindow = [2]int{88, 30}
+)
+
 var readmePictures = []readmePicture{
-	{"terminal", "lockstep play queue", rightKeys(6), "lock-4", openLessonApp("queue")},
-	{"herd-vs-queue", "lockstep compare herd queue --tui", rightKeys(1), "◆ c5", openHerdAndQueue(nil)},
-	{"releases", "lockstep compare herd queue --tui --set n=100", []string{"G"}, "20.3", openHerdAndQueue(map[string]string{"n": "100"})},
-	{"lifelines", "lockstep play crash-ephemeral", rightKeys(2), "♥", openLessonApp("crash-ephemeral")},
-	{"failover", "lockstep play failover", rightKeys(6), "● c2", openLessonApp("failover")},
+	{"terminal", "lockstep play queue", readmeCodeWindow, rightKeys(6), "lock-4", openLessonApp("queue")},
+	{"herd-vs-queue", "lockstep compare herd queue --tui", readmeWindow, rightKeys(1), "◆ c5", openHerdAndQueue(nil)},
+	{"releases", "lockstep compare herd queue --tui --set n=100", readmeWindow, []string{"G"}, "20.3", openHerdAndQueue(map[string]string{"n": "100"})},
+	{"lifelines", "lockstep play crash-ephemeral", readmeLifelinesWindow, rightKeys(2), "♥", openLessonApp("crash-ephemeral")},
+	{"failover", "lockstep play failover", readmeWindow, rightKeys(6), "● c2", openLessonApp("failover")},
 }
 
 func openLessonApp(lesson string) func(*testing.T, Options) *App {
@@ -59,17 +68,33 @@ func openHerdAndQueue(values map[string]string) func(*testing.T, Options) *App {
 
 // Each README shows its pictures in its own language. make generate rewrites them.
 func TestReadmeScreenIsUpToDate(t *testing.T) {
-	const w, h = 88, 26
 	for language, suffix := range map[string]string{"en": "", "zh": ".zh-CN"} {
 		for _, p := range readmePictures {
 			t.Run(language+"/"+p.name, func(t *testing.T) {
 				defer i18n.Use(language)()
+				w, h := p.window[0], p.window[1]
 				app := p.open(t, Options{Seed: 1, NoQuiz: true, Look: uitest.ColourLook(look.BlackBackground)})
 				launch := func(_ *testing.T, d *driver) { d.App = app }
 				(&capture{title: p.name, w: w, h: h, start: launch, keys: p.keys, want: []string{p.want}}).screen(t)
 				file := "docs/" + p.name + suffix + ".svg"
 				checkGolden(t, "../"+file, []byte(screenSVG(t, app.View().Content, w, h)))
 				checkFollowsCommand(t, "../README"+suffix+".md", file, p.command)
+			})
+		}
+	}
+}
+
+// A storyboard checks the layout of each of its screens.
+func TestReadmeExamplesFillLargeWindows(t *testing.T) {
+	tier.Slow(t)
+	for _, p := range readmePictures {
+		for _, window := range [][2]int{tier.MediumWindow, tier.LargeWindow, {200, 50}} {
+			t.Run(fmt.Sprint(p.name, "/", window[0]), func(t *testing.T) {
+				d := startSmall(t, p.open(t, freshHome(t)))
+				d.send(size(window[0], window[1]))
+				if !strings.Contains(d.storyboard(), p.want) {
+					t.Errorf("no screen has %q", p.want)
+				}
 			})
 		}
 	}

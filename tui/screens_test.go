@@ -58,6 +58,14 @@ var captures = []capture{
 		80, 24, launchPlay("queue"), append(rightKeys(4), "f", "1", "down", "down", " "), []string{"After 8.0 s: c1's session expires"},
 	},
 	{
+		"code",
+		100, 38, launchPlay("queue"), rightKeys(3), []string{"╭ code", "c2 ▸"},
+	},
+	{
+		"task",
+		80, 24, launchTask("tree"), []string{"create /app", "enter", "c2: create /app/host db1", "enter"}, []string{"╭ task", "╰ host", "· c2"},
+	},
+	{
 		"lifelines",
 		80, 24, launchPlay("crash-ephemeral"), []string{"right", "right", "esc", "right", "right"}, []string{"♥ heartbeat", "expired at 10 s"},
 	},
@@ -103,6 +111,13 @@ func launchChallenge(name string) func(*testing.T, *driver) {
 	return func(t *testing.T, d *driver) {
 		d.App = newApp(t.Context(), Options{})
 		d.openChallenge(name)
+	}
+}
+
+func launchTask(name string) func(*testing.T, *driver) {
+	return func(t *testing.T, d *driver) {
+		d.App = newApp(t.Context(), Options{})
+		d.openShell(name, nil)
 	}
 }
 

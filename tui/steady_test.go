@@ -14,6 +14,7 @@ import (
 	"lockstep/internal/i18n"
 	"lockstep/internal/presentation/look"
 	"lockstep/internal/presentation/releasecost"
+	"lockstep/internal/repotest/teatest"
 	"lockstep/internal/repotest/tier"
 	"lockstep/internal/repotest/uitest"
 	"lockstep/tui/internal/topology"
@@ -33,7 +34,8 @@ func picturePlaces(screen string) map[string]string {
 	if bottom-top < 3 {
 		size = topology.Compact
 	}
-	picture := lines[top : top+int(size)]
+	clients := bottom + slices.IndexFunc(lines[bottom:], clientLabel.MatchString)
+	picture := lines[top : clients+1]
 	corner := look.Width(lines[top][:strings.Index(lines[top], "╮")])
 	places := map[string]string{"frame": fmt.Sprintf("lines %d to %d, up to column %d", top, bottom, corner)}
 	seen := map[string]int{}
@@ -59,7 +61,7 @@ func TestPictureKeepsItsPlaceInCourseLessons(t *testing.T) {
 			continue
 		}
 		for _, language := range tier.Sample(t, 1, i18n.Languages(), it.ID()) {
-			for _, size := range tier.Sample(t, 1, []tea.WindowSizeMsg{size(80, 24), size(140, 40)}, it.ID()+language) {
+			for _, size := range tier.Sample(t, 1, []tea.WindowSizeMsg{size(80, 24), size(120, 36), size(140, 40)}, it.ID()+language) {
 				t.Run(fmt.Sprint(it.ID(), "/", language, "/", size.Width), func(t *testing.T) {
 					for _, downs := range []int{0, 9} {
 						d := startAt(t, freshHome(t), it.ID())
@@ -82,6 +84,7 @@ func checkSteady(d *driver, downs int) {
 	}
 	for {
 		screen := uitest.Plain(d.View())
+		teatest.CheckLayout(d.T, screen)
 		keyBar := screen[strings.LastIndex(screen, "\n"):]
 		ended := strings.Contains(keyBar, course.ContinueLabel())
 		hasBars := strings.Contains(screen, "╭ "+releasecost.Title("herd")) || strings.Contains(screen, "╭ "+releasecost.Title(""))

@@ -14,6 +14,7 @@ import (
 	"lockstep/internal/course"
 	"lockstep/internal/presentation/chart"
 	"lockstep/internal/repotest/screenlaws"
+	"lockstep/internal/repotest/teatest"
 	"lockstep/internal/repotest/uitest"
 	"lockstep/scenarios"
 	"lockstep/tui/internal/compare"
@@ -151,6 +152,7 @@ func (d *driver) storyboard() string {
 	var all strings.Builder
 	for n := 1; n <= maxScreens; n++ {
 		screen := uitest.Plain(d.View())
+		teatest.CheckLayout(d.T, screen)
 		fmt.Fprintf(&all, "\n=== screen %d\n%s\n", n, screen)
 		header, _, _ := strings.Cut(screen, "\n")
 		switch keyBar := screen[strings.LastIndex(screen, "\n"):]; {

@@ -4,6 +4,7 @@ import (
 	"strings"
 	"sync"
 
+	"lockstep/internal/course/board"
 	"lockstep/internal/i18n"
 	"lockstep/internal/recipe"
 	"lockstep/trace"
@@ -12,6 +13,7 @@ import (
 // A listing is a recipe's source code as shown in the source pane.
 type listing struct {
 	lines     []recipe.Line
+	spans     [][]board.Span          // of the code of each line, without its indentation
 	lineIndex map[trace.SourcePos]int // index in lines of each source position
 }
 
@@ -39,9 +41,10 @@ func cachedListing(r *recipe.Recipe) *listing {
 	if l, ok := listings().Load(r); ok {
 		return l.(*listing)
 	}
-	l := &listing{Listing(r), map[trace.SourcePos]int{}}
+	l := &listing{lines: Listing(r), lineIndex: map[trace.SourcePos]int{}}
 	for i, line := range l.lines {
 		l.lineIndex[trace.SourcePos{File: line.File, Line: int32(line.Number)}] = i
+		l.spans = append(l.spans, board.Highlight(strings.TrimLeft(line.Code, " ")))
 	}
 	listings().Store(r, l)
 	return l

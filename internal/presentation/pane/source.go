@@ -17,8 +17,9 @@ import (
 
 // Source shows the lock's recipe and marks the line that each client has reached.
 type Source struct {
-	showsAll bool // the latest view had every line of the code
 	top      int  // first visible row
+	end      int  // the row after the last visible one, in the latest view
+	rows     int  // the number of rows that the latest view had to choose from
 	lastN    int  // value of Moment.N at the last view, or -1
 	scrolled bool // the user has scrolled since the last step
 	showDiff bool // show the diff instead of the code
@@ -37,7 +38,8 @@ func (*Source) Help() string { return paneText.T("source.help") }
 func (s *Source) Key(m *Moment, key string) bool {
 	action := keys.Player.ActionOf(key)
 	turnsPage := action == keys.PageUp || action == keys.PageDown
-	if turnsPage && s.showsAll && !s.showDiff {
+	showsAll := s.top == 0 && s.end == s.rows
+	if turnsPage && showsAll && !s.showDiff {
 		return false
 	}
 	switch action {
@@ -68,15 +70,46 @@ func (s *Source) View(m *Moment, w, h int) []string {
 	}
 	code := m.layOutCode(w, h)
 	var lines []string
+	status := m.holdersText(w - 2)
+	if status != "" {
+		status = m.Look.Paint(look.Holder, m.Look.Signs.Holds) + " " + status
+	}
+	isBeside := w >= minSteadyWidth
 	hidesAcquire := code.fitsFromAcquire(h) && !code.fitsFromAcquire(h-1)
-	if status := m.holdersText(w - 2); status != "" && h > 3 && !hidesAcquire {
-		lines = append(lines, m.Look.Paint(look.Holder, m.Look.Signs.Holds)+" "+status)
+	if status != "" && h > 3 && !hidesAcquire && !isBeside {
+		lines = append(lines, status)
 	}
 	room := h - len(lines)
 	s.scroll(m, code, room)
-	s.showsAll = s.top == 0 && len(code.rows) <= room
-	return m.Look.FitAll(append(lines, code.rows[s.top:min(len(code.rows), s.top+room)]...), w, h)
+	lines = append(lines, s.visible(code.rows, room)...)
+	if isBeside {
+		lines = m.withStatusBeside(lines, status, w)
+	}
+	return m.Look.FitAll(lines, w, h)
 }
+
+// minSteadyWidth is the width from which the pane keeps the code in its place at every step, whichever clients it names.
+const minSteadyWidth = 96
+
+// withStatusBeside writes a status at the right end of the first row that has room for it in w cells.
+func (m *Moment) withStatusBeside(rows []string, status string, w int) []string {
+	const gap = 2
+	start := w - 1 - look.Width(status)
+	if i := slices.IndexFunc(rows, func(row string) bool { return look.Width(row)+gap <= start }); i >= 0 {
+		rows[i] = m.Look.Fit(rows[i], start) + status
+	}
+	return rows
+}
+
+// visible returns at most h of the rows, starting at the first visible one.
+func (s *Source) visible(rows []string, h int) []string {
+	s.rows = len(rows)
+	s.end = min(s.rows, s.top+h)
+	return rows[s.top:s.end]
+}
+
+// VisibleRows returns the range of rows in the latest view, and the number of all rows.
+func (s *Source) VisibleRows() (from, to, all int) { return s.top, s.end, s.rows }
 
 // A codeLayout is a rendered listing. Long lines are wrapped instead of truncated, so one line may take several rows.
 type codeLayout struct {
@@ -102,13 +135,7 @@ func (m *Moment) layOutCode(w, h int) (c codeLayout) {
 	listing := cachedListing(m.Rec.Plan.Recipe)
 	byLine, activeLine := m.clientsByLine(listing)
 	acquireLine := slices.IndexFunc(listing.lines, func(l recipe.Line) bool { return strings.HasPrefix(l.Code, "def acquire(") })
-	margins := map[int]string{}
-	var names []string
-	for line, nodes := range byLine {
-		margins[line] = m.marginLabel(nodes, max(4, w/4))
-		names = append(names, margins[line])
-	}
-	margin := maxWidth(max(4, w/4), names...)
+	margins, margin := m.marginLabels(byLine, w)
 	emptyMargin := strings.Repeat(" ", margin+2)
 	for n, l := range listing.lines {
 		if h < minSpacedHeight && strings.TrimSpace(l.Code+l.Comment) == "" {
@@ -131,7 +158,7 @@ func (m *Moment) layOutCode(w, h int) (c codeLayout) {
 		if l.Number == 0 {
 			comment = m.Look.Signs.Horizontal + m.Look.Signs.Horizontal + " " + comment
 		}
-		above, rows := m.placeComment(code, comment, role, w-margin-3)
+		above, rows := m.placeComment(code, comment, codeStyle{role, listing.spans[n]}, w-margin-3)
 		for _, text := range above {
 			c.rows = append(c.rows, emptyMargin+" "+text)
 		}
@@ -150,20 +177,35 @@ func (m *Moment) layOutCode(w, h int) (c codeLayout) {
 	return c
 }
 
+// marginLabels returns the names beside each line in a pane of w cells, and the width of their margin.
+func (m *Moment) marginLabels(byLine map[int][]trace.Node, w int) (labels map[int]string, margin int) {
+	const steadyMargin = 9 // fits two names and the number of the others
+	limit := max(4, w/4)
+	if w >= minSteadyWidth {
+		limit, margin = steadyMargin, steadyMargin
+	}
+	labels = map[int]string{}
+	for line, nodes := range byLine {
+		labels[line] = m.marginLabel(nodes, limit)
+		margin = max(margin, min(limit, look.Width(labels[line])))
+	}
+	return labels, margin
+}
+
 // placeComment renders a line of code in rows of w cells. Its comment stays beside it if that fits, and otherwise goes
 // above it. Beneath, it would seem to describe the next line.
-func (m *Moment) placeComment(code, comment string, role look.Role, w int) (above, rows []string) {
+func (m *Moment) placeComment(code, comment string, style codeStyle, w int) (above, rows []string) {
 	const gap = "  "
 	bare := strings.TrimRight(code, " ")
 	switch {
 	case comment == "", look.Width(code+comment) <= w:
-		return nil, m.wrapCode(code, comment, role, w)
+		return nil, m.wrapCode(code, comment, style, w)
 	case bare == "":
 		return nil, m.wrapComment(code, comment, w)
 	case look.Width(bare+gap+comment) <= w:
-		return nil, m.wrapCode(bare+gap, comment, role, w)
+		return nil, m.wrapCode(bare+gap, comment, style, w)
 	}
-	return m.wrapComment(indentOf(code), comment, w), m.wrapCode(bare, "", role, w)
+	return m.wrapComment(indentOf(code), comment, w), m.wrapCode(bare, "", style, w)
 }
 
 // wrapComment wraps a comment that has its own rows. If there is room, each row starts with "#", so that none looks like code.
@@ -172,7 +214,7 @@ func (m *Moment) wrapComment(indent, comment string, w int) (rows []string) {
 	text, hasSign := strings.CutPrefix(comment, sign)
 	room := w - len(indent+sign)
 	if !hasSign || room < minTextWidth {
-		return m.wrapCode(indent, comment, look.Faint, w)
+		return m.wrapCode(indent, comment, codeStyle{role: look.Faint}, w)
 	}
 	for _, row := range look.Wrap(text, room) {
 		rows = append(rows, indent+m.Look.Paint(look.Faint, sign+row))
@@ -225,37 +267,39 @@ func (m *Moment) clientsByLine(code *listing) (byLine map[int][]trace.Node, acti
 
 // wrapCode wraps a line of code and its comment into rows of at most w cells. Continuation rows are indented further
 // than the first if there is room. If w is less than 12, the line is not wrapped and may be wider than w.
-func (m *Moment) wrapCode(code, comment string, role look.Role, w int) []string {
+func (m *Moment) wrapCode(code, comment string, style codeStyle, w int) []string {
 	if look.Width(code)+look.Width(comment) <= w || w < 12 {
-		return []string{m.Look.Paint(role, code) + m.Look.Paint(look.Faint, comment)}
+		return []string{style.paintRows(m.Look, []string{code})[0] + m.Look.Paint(look.Faint, comment)}
 	}
 	if strings.TrimSpace(code) == "" {
 		code, comment = "", code+comment
 	}
 	indent := indentOf(code+comment) + "  "
 	indent = indent[:min(len(indent), w/2)]
-	var rows []string
-	for _, part := range []struct {
-		text string
-		role look.Role
-	}{{code, role}, {comment, look.Faint}} {
-		text := strings.TrimRight(part.text, " ")
-		for first := true; strings.TrimSpace(text) != ""; first = false {
-			if !first || len(rows) > 0 {
-				text = strings.TrimLeft(text, " ")
-				word := cells.Segments(text)[0] // the indent shrinks to make room for the first word
-				if end := strings.IndexAny(word, " "+breakChars); end >= 0 {
-					word = text[:end+1]
-				}
-				text = indent[:max(0, min(len(indent), w-look.Width(word)))] + text
+	rows := style.paintRows(m.Look, breakRows(code, indent, w, false))
+	for _, row := range breakRows(comment, indent, w, len(rows) > 0) {
+		rows = append(rows, m.Look.Paint(look.Faint, row))
+	}
+	return rows
+}
+
+// breakRows breaks a text into rows of at most w cells. Each starts with indent, except for a first that continues no other.
+func breakRows(text, indent string, w int, continues bool) (rows []string) {
+	for text = strings.TrimRight(text, " "); strings.TrimSpace(text) != ""; continues = true {
+		if continues {
+			text = strings.TrimLeft(text, " ")
+			word := cells.Segments(text)[0] // the indent shrinks to make room for the first word
+			if end := strings.IndexAny(word, " "+breakChars); end >= 0 {
+				word = text[:end+1]
 			}
-			cut := len(text)
-			if look.Width(text) > w {
-				cut = breakAt(text, w)
-			}
-			rows = append(rows, m.Look.Paint(part.role, text[:cut]))
-			text = text[cut:]
+			text = indent[:max(0, min(len(indent), w-look.Width(word)))] + text
 		}
+		cut := len(text)
+		if look.Width(text) > w {
+			cut = breakAt(text, w)
+		}
+		rows = append(rows, text[:cut])
+		text = text[cut:]
 	}
 	return rows
 }
@@ -299,7 +343,8 @@ func (s *Source) scroll(m *Moment, code codeLayout, h int) {
 	case code.fitsFromAcquire(h):
 		s.top = code.acquire
 	default:
-		s.top = min(max(s.top, code.activeTo-h), code.activeFrom)
+		lookahead := h / 8 // what the client does next
+		s.top = min(max(s.top, code.activeTo+lookahead-h), code.activeFrom)
 	}
 	s.top = min(s.top, max(code.acquire, len(code.rows)-h))
 }

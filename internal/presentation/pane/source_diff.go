@@ -40,12 +40,12 @@ func (s *Source) drawDiff(m *Moment, w, h int) []string {
 		}
 	}
 	s.top = max(0, min(s.top, len(rows)-h))
-	return m.Look.FitAll(rows[s.top:min(len(rows), s.top+h)], w, h)
+	return m.Look.FitAll(s.visible(rows, h), w, h)
 }
 
 // diffRows wraps one line of a diff. Only the first row of its code has the sign.
 func (m *Moment) diffRows(sign DiffSign, l recipe.Line, role look.Role, w int) (rows []string) {
-	above, code := m.placeComment(l.Code, l.Comment, role, w-3)
+	above, code := m.placeComment(l.Code, l.Comment, codeStyle{role: role}, w-3)
 	for _, text := range above {
 		rows = append(rows, "  "+text)
 	}

@@ -111,6 +111,8 @@ func newFlattener(tree *Scene, directory string) *flattener {
 	f.flat.Clients = slices.Clone(tree.Clients)
 	if slices.ContainsFunc(tree.Entries, func(e Entry) bool { return e.Path == directory && !e.Missing }) {
 		f.flat.Directory = directory
+	} else if tree.hasSystemZnodes() {
+		f.flat.Vacancy = msg.T("vacancy.system")
 	}
 	return f
 }
@@ -119,6 +121,13 @@ func newFlattener(tree *Scene, directory string) *flattener {
 func (f *flattener) isOnlyPath(i int) bool {
 	contents, _ := f.tree.Entries[i].Contents()
 	return contents == "" && len(f.edges[i]) == 0
+}
+
+// isImplied reports whether an entry needs no place in the row, because its path is among the named ones or exists on every server.
+func (f *flattener) isImplied(i int, named map[string]bool) bool {
+	e := f.tree.Entries[i]
+	isKnown := named[e.Path] || e.System
+	return isKnown && f.isOnlyPath(i)
 }
 
 // namedBy returns the paths that the title and the names of the given entries spell out, other than the entries' own.
@@ -147,8 +156,7 @@ func (f *flattener) choose(limit int) (chosen []int) {
 	named := f.namedBy(existing)
 	for i, e := range entries {
 		matters := !e.Missing || e.changed || len(f.edges[i]) > 0
-		isImplied := named[e.Path] && f.isOnlyPath(i)
-		if matters && !isImplied {
+		if matters && !f.isImplied(i, named) {
 			chosen = append(chosen, i)
 		}
 	}
@@ -177,9 +185,8 @@ func (f *flattener) isHolders(i int) bool {
 func (f *flattener) countOmitted(shown []int) (n int) {
 	named := f.namedBy(shown)
 	for i, e := range f.tree.Entries {
-		isImplied := named[e.Path] && f.isOnlyPath(i)
 		matters := !e.Missing || len(f.edges[i]) > 0
-		if matters && !isImplied && !slices.Contains(shown, i) {
+		if matters && !f.isImplied(i, named) && !slices.Contains(shown, i) {
 			n++
 		}
 	}

@@ -58,6 +58,9 @@ func (e Entry) stored() (long, short string) {
 	if e.Data == "" && e.Version == 0 {
 		return e.Value, e.briefValue
 	}
+	if e.hidesVersion {
+		return shortenData(e.Data), shortenData(e.Data)
+	}
 	args := []any{"data", shortenData(e.Data), "version", e.Version}
 	return strings.TrimSpace(msg.T("tree.contents", args...)), strings.TrimSpace(msg.T("tree.contents.short", args...))
 }

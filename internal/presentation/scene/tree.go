@@ -3,6 +3,7 @@ package scene
 import (
 	"cmp"
 	"maps"
+	"math"
 	"slices"
 	"strings"
 
@@ -160,6 +161,8 @@ func outlineRank(e Entry, edges []Edge) int {
 		return 1
 	case len(edges) > 0:
 		return 2
+	case e.System:
+		return math.MaxInt
 	}
 	return 3 + strings.Count(e.Path, "/")
 }

@@ -1,6 +1,7 @@
 package walkthrough
 
 import (
+	"slices"
 	"strings"
 
 	"lockstep/internal/i18n"
@@ -55,7 +56,26 @@ func ShellScene(s *scenarios.Shell) *scene.Scene {
 			picture.Clients[i].MarkHolder(h.Stale, h.Token)
 		}
 	}
+	if !s.Real() { // on real servers, the root is a temporary znode
+		picture.AddSystemZnodes()
+	}
+	if task := s.Task(); task != nil {
+		hideUnusedDetails(picture, task)
+	}
 	return picture
+}
+
+// hideUnusedDetails removes the kinds and versions from the picture of a task that is not about them. What differs from a new,
+// plain znode stays, because the learner has caused it.
+func hideUnusedDetails(picture *scene.Scene, task *scenarios.ShellTask) {
+	const ephemeralOption, versionOption = "-e", "-v"
+	words := strings.Fields(strings.Join(slices.Concat(task.Setup, task.Solution), " "))
+	if !slices.Contains(words, ephemeralOption) {
+		picture.HideUsualKind()
+	}
+	if !slices.Contains(words, versionOption) {
+		picture.HideFirstVersions()
+	}
 }
 
 // ShellLink returns the link that an entry has printed, or "".

@@ -4,7 +4,8 @@
 // wrong text that agrees with its picture, so the storyboards still need a reader.
 //
 // These laws hold in a window of any size, because the scene does not depend on it. Laws about what a terminal draws are tests of
-// tui and tui/internal/player, which take their windows, 80×24 and 140×40, from sample.Windows.
+// tui and its packages, which take their windows, 80×24, 120×36 and 140×40, from tier.Windows. Those of the layout are in
+// teatest.LayoutFlaws.
 //
 // To add a law, write a method of [screen] that returns its violations, list it in laws, and give it a case in
 // TestLawsRejectFalseScreens.

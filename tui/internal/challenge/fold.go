@@ -33,7 +33,7 @@ func (m *Model) foldedLayout() layout {
 // foldedView renders the picture and the story at the left, and the code and the menu at the right. If the story does not
 // fit beneath the picture, it takes the place of the code.
 func (m *Model) foldedView(lay layout, h int) []string {
-	left := m.lockPicture(chrome.LeftWidth(m.w), lay.size).Lines()
+	left := m.lockPicture(chrome.LeftWidth(m.w), lay).Lines()
 	codeHeight := h - lay.menuHeight
 	code, menu := m.framedCodeAndMenu(lay, codeHeight)
 	if story := m.story(h - len(left)); len(left)+len(story) <= h {
@@ -50,7 +50,7 @@ func (m *Model) foldedDepositsView(lay layout, h int) []string {
 	w := chrome.RightWidth(m.w)
 	storyHeight := h - lay.menuHeight
 	right := append(m.look.FitAll(m.story(storyHeight), w, storyHeight), m.menuList(w, lay.menuHeight)...)
-	return chrome.JoinColumns(m.look, m.depositsPicture(chrome.LeftWidth(m.w), h), right, m.w, h)
+	return chrome.JoinColumns(m.look, m.depositsPicture(chrome.LeftWidth(m.w), h, lay.spacing), right, m.w, h)
 }
 
 // story renders the goal or the win, whatever its height, and then as much of the log as fits in h lines.

@@ -33,7 +33,7 @@ func (m *Model) stackedFullCode(h int) []string {
 		codeTitle, menuTitle = 1, 1
 		roomyLogRows         = 3 // fit the longest move at 80 columns
 	)
-	lay := layout{menuWidth: m.w, menuHeight: m.gridRows() + frame, narrowIndent: true}
+	lay := layout{arrangement: stacked, menuWidth: m.w, menuHeight: m.gridRows() + frame, narrowIndent: true}
 	drawPanes := m.framedCodeAndMenu
 	codeHeight := codeTitle + len(m.layOutCode(lay.narrowIndent, m.w-frame).Rows)
 	top := m.headline()
@@ -42,6 +42,7 @@ func (m *Model) stackedFullCode(h int) []string {
 	}
 	h -= len(top)
 	if codeHeight+lay.menuHeight+roomyLogRows > h {
+		lay.arrangement = unframed
 		lay.menuHeight = menuTitle + m.gridRows()
 		drawPanes = m.unframedCodeAndMenu
 		codeHeight = len(m.layOutCode(lay.narrowIndent, m.w).Rows)
@@ -50,6 +51,6 @@ func (m *Model) stackedFullCode(h int) []string {
 	minLogHeight := max(moveRows, len(m.latestMove(m.w))+len(m.status(m.w)))
 	codeHeight = max(1, min(codeHeight, h-minLogHeight))
 	code, menu := drawPanes(lay, codeHeight)
-	log, _ := m.logPane(m.w, h-codeHeight)
-	return slices.Concat(top, code, menu, log)
+	log, _ := m.stackedLog(h-codeHeight, lay.arrangement == stacked)
+	return slices.Concat(top, code, log.below(m.look, menu))
 }

@@ -5,12 +5,39 @@ import (
 	"lockstep/internal/course/board"
 	"lockstep/internal/presentation/look"
 	"lockstep/tui/internal/boardview"
+	"lockstep/tui/internal/chrome"
 )
 
 // logBox is like [Model.logPane], but draws a frame.
 func (m *Model) logBox(w, h int) (box, overflow []string) {
 	rows, overflow := m.logPane(w-frame, max(0, h-frame))
 	return m.look.Box(messages.T("events"), rows, w, max(0, h), false), overflow
+}
+
+// A stackedLog is the log beneath a menu of the full width.
+type stackedLog struct {
+	rows     []string
+	isFramed bool // the first row is a top border, which replaces the menu's bottom one
+}
+
+// stackedLog is like [Model.logPane] for the h rows beneath the menu. They continue its frame if they are enough.
+func (m *Model) stackedLog(h int, menuIsFramed bool) (log stackedLog, overflow []string) {
+	const sharedBorder = 1
+	log.isFramed = menuIsFramed && h >= minFramedLogHeight
+	if log.isFramed {
+		log.rows, overflow = m.logBox(m.w, h+sharedBorder)
+	} else {
+		log.rows, overflow = m.logPane(m.w, h)
+	}
+	return log, overflow
+}
+
+// below returns the lines of the menu and the log.
+func (log stackedLog) below(l *look.Look, menu []string) []string {
+	if log.isFramed {
+		return chrome.Stack(l, menu, log.rows)
+	}
+	return append(menu, log.rows...)
 }
 
 // logPane renders the end of the log, followed by the status, in at most h rows. If the status does not fit, it returns

@@ -1,13 +1,13 @@
 package challenge
 
 import (
-	"slices"
 	"strings"
 
 	"lockstep/internal/i18n"
 	"lockstep/internal/presentation/look"
 	"lockstep/internal/text/cells"
 	"lockstep/tui/internal/chrome"
+	"lockstep/tui/internal/topology"
 )
 
 // gameView renders the picture and the panes beneath it in h lines.
@@ -20,7 +20,7 @@ func (m *Model) gameView(lay layout, h int) []string {
 	case lay.arrangement == deposits:
 		return m.depositsView(lay, h)
 	}
-	picture := m.lockPicture(m.w, lay.size).Lines()
+	picture := m.lockPicture(m.w, lay).Lines()
 	if lay.arrangement == beside {
 		return append(picture, m.panesBeside(lay, h-len(picture))...)
 	}
@@ -38,13 +38,17 @@ func (m *Model) depositsView(lay layout, h int) []string {
 		top = overflow
 	}
 	h -= lay.menuHeight
-	above := m.look.FitAll(append(top, m.depositsPicture(m.w, max(0, h-len(top)))...), m.w, h)
+	if lay.spacing.Gap > 0 { // the picture then stays in its place
+		top = m.look.FitAll(top, m.w, max(len(top), h-topology.DepositsHeight(lay.spacing)-lay.spacing.Gap))
+	}
+	picture := m.depositsPicture(m.w, max(0, h-len(top)-lay.spacing.Gap), lay.spacing)
+	above := m.look.FitAll(append(top, picture...), m.w, h)
 	return append(above, look.Beside(m.menuList(lay.menuWidth, lay.menuHeight), log)...)
 }
 
 // panesBeside renders the goal or the win above two columns. The explanation of a win takes its rows from the code.
 func (m *Model) panesBeside(lay layout, h int) []string {
-	goalRows, codeWidth := len(m.goal()), m.w-lay.menuWidth
+	goalRows, codeWidth := len(m.goal())+lay.spacing.Gap, m.w-lay.menuWidth
 	h -= goalRows
 	log, overflow := m.logBox(lay.menuWidth, h-lay.menuHeight)
 	top := m.headline()
@@ -65,7 +69,7 @@ func (m *Model) panesBeside(lay layout, h int) []string {
 // panesStacked renders the goal or the win, the code, the menu and the log. Only the code gives up rows to a long text.
 func (m *Model) panesStacked(lay layout, h int) []string {
 	logHeight := min(lay.logHeight, h-lay.menuHeight-1) // an enlarged picture leaves at least a row for the goal
-	log, overflow := m.logPane(m.w, logHeight)
+	log, overflow := m.stackedLog(logHeight, lay.arrangement == stacked)
 	top := m.headline()
 	switch {
 	case overflow != nil:
@@ -76,8 +80,9 @@ func (m *Model) panesStacked(lay layout, h int) []string {
 	h -= lay.menuHeight + logHeight
 	if m.movesUp(lay, logHeight, h) {
 		top = m.latestMove(m.w)
-		log = m.statusOrGoal(logHeight)
+		log = stackedLog{rows: m.statusOrGoal(logHeight)}
 	}
+	top = append(top, lay.spacing.Blank(m.look, m.w)...)
 	codeHeight := max(0, h-len(top))
 	var code, menu []string
 	if lay.arrangement == stacked {
@@ -85,7 +90,7 @@ func (m *Model) panesStacked(lay layout, h int) []string {
 	} else {
 		code, menu = m.unframedCodeAndMenu(lay, codeHeight)
 	}
-	return slices.Concat(m.look.FitAll(append(top, code...), m.w, h), menu, log)
+	return append(m.look.FitAll(append(top, code...), m.w, h), log.below(m.look, menu)...)
 }
 
 // movesUp reports whether the latest move trades places with the goal, because the log would cut it. It then shares h rows
@@ -180,5 +185,5 @@ func (m *Model) sentences(role look.Role, text string) []string {
 
 // paragraph wraps text to w cells, including a margin on each side.
 func (m *Model) paragraph(role look.Role, text string, w int) []string {
-	return look.Indent(m.look.Wrap(role, m.look.Transliterate(text), w-2))
+	return look.Indent(m.look.Wrap(role, m.look.Transliterate(text), chrome.ProseWidth(w-2)))
 }

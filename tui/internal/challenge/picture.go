@@ -8,25 +8,27 @@ import (
 	"lockstep/internal/presentation/scene"
 	"lockstep/internal/service/account"
 	"lockstep/trace"
+	"lockstep/tui/internal/chrome"
 	"lockstep/tui/internal/topology"
 )
 
 // lockPicture renders the lock in lines of w cells.
-func (m *Model) lockPicture(w int, size topology.Size) *topology.Picture {
+func (m *Model) lockPicture(w int, lay layout) *topology.Picture {
 	s, cursor := m.scene()
-	picture := topology.Lock{Scene: s, Readout: m.damage()}
+	picture := topology.Lock{Scene: s, Readout: m.damage(), Spacing: lay.spacing}
 	if m.hasAccount {
 		s.Account = account.AccountAt(cursor.Trace(), cursor.N())
 	} else if picture.Readout == nil {
 		picture.Readout = topology.Holders(len(cursor.State().Holders()))
 	}
-	return picture.Draw(m.look, w, size)
+	return picture.Draw(m.look, w, lay.size)
 }
 
 // depositsPicture renders a game without a lock in h lines of w cells.
-func (m *Model) depositsPicture(w, h int) []string {
+func (m *Model) depositsPicture(w, h int, spacing chrome.Spacing) []string {
 	s, cursor := m.scene()
-	return topology.Deposits{Scene: s, Account: account.AccountAt(cursor.Trace(), cursor.N()), Damage: m.damage()}.Draw(m.look, w, h)
+	picture := topology.Deposits{Scene: s, Account: account.AccountAt(cursor.Trace(), cursor.N()), Damage: m.damage(), Spacing: spacing}
+	return picture.Draw(m.look, w, h)
 }
 
 // scene describes the latest move or, after a win, the selected one. The cursor is at the end of that move.

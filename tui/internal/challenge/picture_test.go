@@ -92,7 +92,7 @@ func TestClientsKeepTheirColumns(t *testing.T) {
 			visitPositions(t, m, func() {
 				for _, win := range windows {
 					m.w = win.w
-					p := m.lockPicture(m.w, win.size)
+					p := m.lockPicture(m.w, layout{size: win.size})
 					columns := clientColumns(m, p, win.size)
 					if first[win] == nil {
 						first[win] = columns
@@ -140,7 +140,7 @@ func TestReadoutCountsTheHolders(t *testing.T) {
 		}
 		m.w = 80
 		visitPositions(t, m, func() {
-			picture := uitest.Text(m.lockPicture(m.w, topology.Compact).Lines())
+			picture := uitest.Text(m.lockPicture(m.w, layout{size: topology.Compact}).Lines())
 			holders := len(holderLabel.FindAllString(picture, -1))
 			title, figure := " holders ", strconv.Itoa(holders)
 			switch {

@@ -2,6 +2,7 @@
 package chrome
 
 import (
+	"slices"
 	"strings"
 
 	"github.com/charmbracelet/x/ansi"
@@ -81,6 +82,16 @@ func WithFooter(l *look.Look, box []string, text string) []string {
 	w := look.Width(box[0])
 	text = " " + l.Cut(text, w-6) + " "
 	return look.OverlayAt(box, []string{text}, max(0, w-2-look.Width(text)), len(box)-1, w)
+}
+
+// Stack joins two boxes, which then share a row of their frames.
+func Stack(l *look.Look, top, bottom []string) []string {
+	if len(top) == 0 || len(bottom) == 0 {
+		return append(top, bottom...)
+	}
+	shared := strings.Replace(bottom[0], l.Signs.TopLeft, l.Signs.FromLeft, 1)
+	shared = strings.Replace(shared, l.Signs.TopRight, l.Signs.FromRight, 1)
+	return slices.Concat(top[:len(top)-1], []string{shared}, bottom[1:])
 }
 
 // Cover draws a dialog at column x of line y, over lines of w cells, whose click targets it disables. A dialog of the

@@ -4,11 +4,12 @@ import (
 	"slices"
 
 	"lockstep/internal/course"
+	"lockstep/tui/internal/chrome"
 	"lockstep/tui/internal/topology"
 )
 
-// In a window of any size, a comparison of built-in lessons starts with its pictures and one text. A large window has them near its
-// middle, and adds the sequence diagrams only at the user's request.
+// In a window of any size, a comparison of built-in lessons starts with its pictures and one text, which share the spare rows as
+// [chrome.Spread] says. It adds the sequence diagrams only at the user's request.
 
 // isCalm reports whether the sequence diagrams are closed. Hiding the chart gives its lines to them.
 func (m *Model) isCalm() bool { return m.showsLessonsAsPictures() && !m.expanded && !m.chartHidden }
@@ -18,30 +19,78 @@ func (m *Model) showsLessonsAsPictures() bool {
 	return m.topologyVisible && !slices.ContainsFunc(m.sides, isUsersScenario)
 }
 
-// topMargin returns the number of blank lines above the pictures. It depends only on the window, so that no step moves them.
-func (m *Model) topMargin() int {
-	const usualHeight = 28 // of a run with lifelines, and the text
-	if !m.isCalm() {
-		return 0
+// spacing returns the gaps and the longer arrows of the pictures. No step changes it.
+func (m *Model) spacing() chrome.Spacing {
+	const gaps = 2 // above and below the lines that describe the pictures
+	if !m.isCalm() || m.isFolded() {
+		return chrome.Spacing{}
 	}
-	return max(0, (m.bodyHeight()-usualHeight)/2)
+	usual := titleHeight + topology.PaneHeight(m.runWidth(), topology.Boxed) + m.usualStatusHeight() + narrationHeight
+	if m.hasLifelines() {
+		usual += topology.UsualStripHeight + 1 // their frame takes the place of the second gap
+	}
+	return chrome.Spread(m.bodyHeight()-usual, gaps)
 }
 
-// calmRunsHeight returns the number of lines that the runs fill if they have no sequence diagrams.
-func (m *Model) calmRunsHeight() int {
-	lifelines := 0
-	for _, s := range m.sides {
-		lifelines = max(lifelines, s.topology.StripHeight(s.rec, topology.UsualStripHeight))
+// usualStatusHeight returns the number of status lines beneath a picture, unless one of them wraps.
+func (m *Model) usualStatusHeight() (h int) {
+	if m.comparesCosts() {
+		h++
 	}
-	return m.describedPictureHeight(m.runWidth()) + legendHeight + lifelines
+	if m.hasTotalsLine() {
+		h++
+	}
+	if m.hasRoundLines() {
+		h += roundHeight
+	}
+	return h
 }
 
-// textTop returns the first line of the body that a text of h lines takes. The text follows the pictures if they have a margin, and is
-// otherwise at the bottom.
+func (m *Model) hasLifelines() bool {
+	has := func(s *side) bool { return s.topology.StripHeight(s.rec, topology.UsualStripHeight) > 0 }
+	return m.runWidth() >= topology.MinStripWidth && slices.ContainsFunc(m.sides, has)
+}
+
+// picturesHeight returns the number of lines that the runs fill if they have no sequence diagrams, including the gap below them.
+func (m *Model) picturesHeight() int {
+	h := m.describedPictureHeight(m.runWidth()) + legendHeight
+	if !m.hasLifelines() {
+		return h + 1
+	}
+	return h + topology.UsualStripHeight + max(1, topology.StripFrameHeight(m.spacing()))
+}
+
+// textTop returns the first line of the body that a text of h lines takes.
 func (m *Model) textTop(h int) int {
-	lowest := max(borderHeight, m.bodyHeight()-h-len(m.noticeRows()))
-	if m.topMargin() == 0 || m.showsBars() {
+	if m.showsBars() {
+		return m.lowestTextTop(h)
+	}
+	return m.textTopBeneathRuns(h)
+}
+
+func (m *Model) lowestTextTop(h int) int { return max(borderHeight, m.textBottom()-h) }
+
+// textBottom returns the line of the body at which the notice or the key bar starts.
+func (m *Model) textBottom() int { return m.bodyHeight() - len(m.noticeRows()) }
+
+// textTopBeneathRuns is like textTop for a screen without bars. The text follows the pictures, unless sequence diagrams fill the
+// lines above it.
+func (m *Model) textTopBeneathRuns(h int) int {
+	lowest := m.lowestTextTop(h)
+	if !m.topologyVisible {
 		return lowest
 	}
-	return min(lowest, m.topMargin()+m.calmRunsHeight())
+	top := m.picturesHeight()
+	if m.fitsDiagramBeneath(m.runWidth(), lowest-top) {
+		return lowest
+	}
+	return min(lowest, top)
+}
+
+// pageHeight returns the height at which a page that needs h lines fills the window.
+func (m *Model) pageHeight(h int) int {
+	if m.isFolded() {
+		return h
+	}
+	return max(h, m.textBottom()-m.textTopBeneathRuns(h))
 }

@@ -27,7 +27,7 @@ func TestLargeWindowShowsOnlyPicturesAndOneText(t *testing.T) {
 				if strings.Contains(screen, "╭ sequence diagram") || strings.Count(screen, "╭ why") != 1 {
 					t.Fatalf("%s and %s have other panes at %v:\n%s", lesson, other, window, screen)
 				}
-				if title := strings.Split(screen, "\n")[1+d.topMargin()]; strings.TrimSpace(title) == "" {
+				if title := strings.Split(screen, "\n")[1]; strings.TrimSpace(title) == "" {
 					t.Fatalf("the pictures of %s and %s have moved at %v:\n%s", lesson, other, window, screen)
 				}
 			}

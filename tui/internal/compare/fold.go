@@ -61,7 +61,7 @@ func (m *Model) textRoom(h int) int {
 	if m.isFolded() {
 		return m.bodyHeight()
 	}
-	return m.bodyHeight() - m.topMargin() - h
+	return m.bodyHeight() - h
 }
 
 // drawFolded renders the two columns.

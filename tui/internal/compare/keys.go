@@ -114,7 +114,7 @@ func (m *Model) statusBar() string {
 	if m.prompt == nil && m.opts.Item == nil && m.atLastPage() {
 		hints[0] = keybar.Labelled(screen, keys.Proceed, m.format("close")) // there is no next step
 	}
-	if m.prompt == nil && m.topMargin() > 0 && !m.showsSummary() {
+	if m.prompt == nil && m.spacing().Gap > 0 && !m.showsSummary() {
 		const closingHints = 2 // the help and the way out
 		hints = slices.Insert(hints, len(hints)-closingHints, keybar.MorePanes(screen))
 	}

@@ -50,6 +50,9 @@ func (m *Model) drawBody() []string {
 	}
 	text, notice := m.drawBottom(), m.noticeRows()
 	top := m.textTop(len(text))
+	if len(text) > 0 && chrome.IsBottomBorder(m.look, text[len(text)-1]) {
+		text = chrome.Stretch(m.look, text, m.textBottom()-top, m.prompt != nil)
+	}
 	lines := append(m.drawTop(top), text...)
 	return append(m.look.FitAll(lines, m.w, max(len(lines), m.bodyHeight()-len(notice))), notice...)
 }
@@ -59,8 +62,7 @@ func (m *Model) drawTop(h int) []string {
 	if m.showsBars() {
 		return m.drawBars(h)
 	}
-	margin := min(m.topMargin(), h-borderHeight)
-	return append(m.look.FitAll(nil, m.w, margin), m.drawRuns(h-margin)...)
+	return m.drawRuns(h)
 }
 
 func (m *Model) noticeRows() []string { return keybar.NoticeRows(m.look, m.notice, m.w, m.h) }
@@ -229,10 +231,9 @@ func (m *Model) statusLines(s *side, w int) []string {
 	var lines []string
 	switch {
 	case m.order == asStory: // its text tells the round
-	case m.topologyVisible && m.h >= minSummaryHeight: // pad to two lines, so that the topology stays in place if the text wraps
-		if lines = m.look.Wrap(look.Fresh, m.roundSummary(s), w); len(lines) == 1 {
-			lines = append(lines, "")
-		}
+	case m.hasRoundLines():
+		lines = m.look.Wrap(look.Fresh, m.roundSummary(s), w)
+		lines = m.look.FitAll(lines, w, max(len(lines), roundHeight))
 	case !m.topologyVisible:
 		lines = m.look.Wrap(look.Fresh, m.roundSummary(s), w)
 		explainsDifference := m.atDifference && m.opts.Item == nil // the course compares only the cost of a release
@@ -255,6 +256,14 @@ func (m *Model) statusLines(s *side, w int) []string {
 		return verdicts
 	}
 	return append(lines, verdicts...)
+}
+
+// roundHeight is the least height of a round's summary beneath a picture, so that the text below stays in place if it wraps.
+const roundHeight = 2
+
+// hasRoundLines reports whether the pictures have the summaries of their rounds beneath them.
+func (m *Model) hasRoundLines() bool {
+	return m.order != asStory && m.topologyVisible && m.h >= minSummaryHeight
 }
 
 // withoutReasons returns a copy of s whose verdicts give only the answers, for a box that would cut the reasons short.

@@ -67,11 +67,16 @@ func (m *Model) narrationPages(h int) [][]string {
 // boxes renders texts on pages of at most h lines. On a wide screen that is not calm, each run has its own box if one page is then enough.
 func (m *Model) boxes(texts []text, h int) (pages [][]string) {
 	if m.textWidth() >= sideBySideWidth && !m.isCalm() {
-		if page := append(look.Indent(m.storyFeedback(m.textWidth()-2)), m.boxPerRun(texts)...); len(page) <= h {
+		feedback := look.Indent(m.storyFeedback(m.textWidth() - 2))
+		if page := append(feedback, m.boxPerRun(texts, len(feedback))...); len(page) <= h {
 			return [][]string{page}
 		}
 	}
-	contents := m.paginate(m.storyFeedback(m.textWidth()-4), m.paragraphs(texts...), h-borderHeight)
+	feedback, paragraphs := m.storyFeedback(m.textWidth()-4), m.paragraphs(texts...)
+	contents := m.paginate(feedback, paragraphs, h-borderHeight)
+	if spaced := m.spacedPage(feedback, paragraphs); m.spacing().Gap > 0 && len(spaced) <= m.pageHeight(0)-borderHeight {
+		contents = [][]string{spaced}
+	}
 	for i, lines := range contents {
 		title := m.format("why")
 		if len(contents) > 1 {
@@ -83,8 +88,9 @@ func (m *Model) boxes(texts []text, h int) (pages [][]string) {
 	return pages
 }
 
-// boxPerRun renders texts in a box beneath each run. The boxes grow to hold them.
-func (m *Model) boxPerRun(texts []text) []string {
+// boxPerRun renders texts in a box beneath each run. The boxes grow to hold them, and fill what the given number of lines
+// above them leaves.
+func (m *Model) boxPerRun(texts []text, above int) []string {
 	h, contents := maxExplanationHeight, map[*side][]string{}
 	for i, s := range m.sides {
 		for _, render := range texts {
@@ -92,9 +98,25 @@ func (m *Model) boxPerRun(texts []text) []string {
 		}
 		h = max(h, len(contents[s])+borderHeight)
 	}
+	h = m.pageHeight(above+h) - above
 	return m.columns(m.textWidth(), func(s *side, w int) []string {
 		return m.look.Box(m.format("why"), look.Indent(contents[s]), w, h, false)
 	})
+}
+
+// spacedPage puts some opening lines and the paragraphs on one page, with a blank line before each new name.
+func (m *Model) spacedPage(opening []string, paragraphs []paragraph) []string {
+	page := slices.Clone(opening)
+	for i, p := range paragraphs {
+		name := p.name
+		if i > 0 && name == paragraphs[i-1].name {
+			name = ""
+		} else if len(page) > 0 {
+			page = append(page, "")
+		}
+		page = append(page, m.withName(name, p.lines)...)
+	}
+	return page
 }
 
 // paginate fills at least one page of at most h lines with some opening lines and the paragraphs. It divides only a part that is longer

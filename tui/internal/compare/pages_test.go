@@ -31,7 +31,8 @@ func TestHintCoversNoChoice(t *testing.T) {
 	for _, size := range [][2]int{{60, 18}, {80, 24}, {120, 36}} {
 		d := openCrashes(t, size[0], size[1], Options{}).stepToQuestion()
 		for range d.sides {
-			question := uitest.Text(d.drawBottom())
+			box := d.drawBottom()
+			question := uitest.Text(box[:len(box)-1]) // spare lines may precede the bottom border
 			d.press("right").wantText("to submit your answer", question).press("enter")
 		}
 	}

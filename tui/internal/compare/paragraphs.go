@@ -9,6 +9,7 @@ import (
 	"lockstep/internal/presentation/look"
 	"lockstep/internal/text/cells"
 	"lockstep/scenarios"
+	"lockstep/tui/internal/chrome"
 )
 
 // A text renders one kind of paragraph about a run in lines of w cells. It returns nil if the run has none in this step.
@@ -86,7 +87,7 @@ func (m *Model) feedback(s *side, w int) []string {
 	if !m.hasAdvanced(slices.Index(m.sides, s)) {
 		return nil
 	}
-	return s.revealed(m.look, w)
+	return s.revealed(m.look, chrome.ProseWidth(w))
 }
 
 // storyFeedback gives the answer to the story's question, which is about both runs.
@@ -103,7 +104,7 @@ func (m *Model) definition(s *side, w int) []string {
 	if card.Term == "" || !m.opensWithQuestion(s) {
 		return nil
 	}
-	return m.look.Wrap(look.Note, m.format("definition", "term", i18n.Text(card.Term), "means", i18n.Text(card.Means)), w)
+	return m.look.Wrap(look.Note, m.format("definition", "term", i18n.Text(card.Term), "means", i18n.Text(card.Means)), chrome.ProseWidth(w))
 }
 
 func (m *Model) opensWithQuestion(s *side) bool { return m.index == 0 && m.statements(s) == "" }
@@ -142,7 +143,7 @@ func (m *Model) wrap(sentences string, w int) []string {
 	if sentences == "" {
 		return nil
 	}
-	return look.Wrap(m.look.Transliterate(sentences), w)
+	return look.Wrap(m.look.Transliterate(sentences), chrome.ProseWidth(w))
 }
 
 // A paragraph is a rendered text with the name of the run that it is about.

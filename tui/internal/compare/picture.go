@@ -7,6 +7,7 @@ import (
 	"lockstep/internal/analysis/story"
 	"lockstep/internal/presentation/keystep"
 	"lockstep/internal/presentation/look"
+	"lockstep/internal/presentation/pane"
 	"lockstep/tui/internal/topology"
 )
 
@@ -22,7 +23,7 @@ const legendHeight = 1
 func (m *Model) pictureSize() topology.Size {
 	if m.isFolded() {
 		const statusHeight = 1
-		return topology.SizeFor(m.bodyHeight() - titleHeight - m.captionHeight() - statusHeight)
+		return topology.SizeFor(m.bodyHeight() - titleHeight - topology.PaneHeight(m.runWidth(), 0) - statusHeight)
 	}
 	beneath := maxExplanationHeight + 1
 	switch {
@@ -38,7 +39,12 @@ func (m *Model) pictureSize() topology.Size {
 }
 
 // captionHeight returns the number of lines that describe a picture, including its legend.
-func (m *Model) captionHeight() int { return topology.PaneHeight(m.runWidth(), 0) }
+func (m *Model) captionHeight() (h int) {
+	for _, s := range m.sides {
+		h = max(h, s.topology.CaptionHeight(s.rec, m.runWidth()))
+	}
+	return h
+}
 
 // hasTotalsLine reports whether the totals need a status line, because they do not fit in the title of the picture's frame.
 func (m *Model) hasTotalsLine() bool {
@@ -60,10 +66,13 @@ func (m *Model) totalsLine(s *side, w int) string {
 // beneath the picture.
 func (m *Model) minPictureRunHeight(w int) int {
 	if m.prompt != nil {
-		return titleHeight + int(m.pictureSize())
+		return m.barePictureHeight()
 	}
 	return m.describedPictureHeight(w)
 }
+
+// barePictureHeight returns the height of a run's title and picture.
+func (m *Model) barePictureHeight() int { return titleHeight + m.pictureSize().Spaced(m.spacing()) }
 
 // describedPictureHeight returns the height of a run's title, picture, caption and status lines at width w.
 func (m *Model) describedPictureHeight(w int) int {
@@ -71,7 +80,7 @@ func (m *Model) describedPictureHeight(w int) int {
 	for _, s := range m.sides {
 		status = max(status, len(m.statusLines(s, w-2)))
 	}
-	return titleHeight + topology.PaneHeight(w, m.pictureSize()) - legendHeight + status
+	return m.barePictureHeight() + m.captionHeight() - legendHeight + status
 }
 
 // picturedSide returns s at the step that its picture shows. In the summary, that is the step that
@@ -106,25 +115,42 @@ func (s *side) keyStep() *side {
 // the lines that describe the picture.
 func (m *Model) drawPictureRun(s *side, w, h int) []string {
 	pictured := m.picturedSide(s)
-	size := m.pictureSize()
+	s.topology.Spacing = m.spacing()
 	s.topology.Asking = m.prompt != nil || slices.ContainsFunc(m.sides, (*side).hasQuestionAhead)
 	s.topology.NoTotals = !m.showsTotals() || m.hasTotalsLine() || pictured.isKeyStep
 	status := m.statusLines(pictured, w-2)
-	if verdicts := m.verdicts(s, w-2); len(status) > h-titleHeight-int(size) && len(verdicts) > 0 && !m.narrates() {
+	if verdicts := m.verdicts(s, w-2); len(status) > h-m.barePictureHeight() && len(verdicts) > 0 && !m.narrates() {
 		status = verdicts
 	}
-	full := topology.PaneHeight(w, size)
-	shown := min(full, max(int(size), h-titleHeight-len(status)))
-	if m.isFolded() && size == topology.Compact { // the picture then marks a caption that it has to shorten
-		full = shown
-	}
-	picture := s.topology.View(m.moment(pictured), w, full)[:shown]
+	picture := m.drawPicture(s, m.moment(pictured), w, h-titleHeight-len(status))
 	lines := slices.Concat([]string{m.pictureTitle(pictured, w)}, picture, look.Indent(status))
 	lines = append(lines, m.drawLifelines(s, pictured, w, h-len(lines))...)
-	if spare := h - len(lines); spare >= minSideHeight && w-4 >= minDiagramWidth && !m.isCalm() {
+	if spare := h - len(lines); m.fitsDiagramBeneath(w, spare) {
 		lines = append(lines, m.drawDiagram(pictured, w, spare)...)
 	}
 	return m.look.FitAll(lines, w, h)
+}
+
+// drawPicture renders a run's picture, and as much of its caption and its legend as fits in h lines. A caption that lacks lines is
+// marked as shortened or, beneath a boxed picture, left out.
+func (m *Model) drawPicture(s *side, at *pane.Moment, w, h int) []string {
+	size := m.pictureSize()
+	bare := size.Spaced(m.spacing())
+	full := bare + m.captionHeight()
+	h = max(bare, min(h, full))
+	cutsCaption := h < full-legendHeight
+	switch {
+	case size == topology.Compact && (cutsCaption || m.isFolded()):
+		return s.topology.View(at, w, h)
+	case cutsCaption:
+		h = bare
+	}
+	return s.topology.View(at, w, max(full, bare+topology.PaneHeight(w, 0)))[:h]
+}
+
+// fitsDiagramBeneath reports whether a sequence diagram takes the w by h cells beneath a picture.
+func (m *Model) fitsDiagramBeneath(w, h int) bool {
+	return !m.isCalm() && h >= minSideHeight && w-4 >= minDiagramWidth
 }
 
 // drawLifelines renders the lifelines of s at the moment of its picture, in at most room lines. It returns nil if the run has
@@ -134,7 +160,7 @@ func (m *Model) drawLifelines(s, pictured *side, w, room int) []string {
 	if h == 0 || w < topology.MinStripWidth {
 		return nil
 	}
-	return s.topology.Strip(m.moment(pictured), w, h)
+	return s.topology.Strip(m.moment(pictured), w, min(room, h+topology.StripFrameHeight(m.spacing())))
 }
 
 // pictureTitle renders the line of w cells above a run's picture.

@@ -29,7 +29,7 @@ func (m *Model) summaryRoom() int {
 func (m *Model) drawSummary() []string {
 	room := m.summaryRoom()
 	if m.chart == nil {
-		limit := m.textRoom(titleHeight + int(m.pictureSize())) // the results may cover the pictures' captions
+		limit := m.textRoom(m.barePictureHeight()) // the results may cover the pictures' captions
 		if results := m.drawResults(room); results != nil && len(results) <= limit {
 			return results
 		}

@@ -8,6 +8,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"unicode"
 
 	"github.com/charmbracelet/x/ansi"
 
@@ -129,7 +130,7 @@ func keyOf(hint string) string {
 }
 
 // WithNotice draws a notice over the lines above the key bar, which is the last of the lines. The notice takes at most
-// half of them, and may be "". A box whose bottom border it would cover ends above it instead.
+// half of them, and may be "". A box whose bottom border it would cover ends above it instead, with a mark if it has lost text.
 func WithNotice(l *look.Look, lines []string, notice string, w int) []string {
 	if notice == "" || len(lines) == 0 {
 		return lines
@@ -140,12 +141,20 @@ func WithNotice(l *look.Look, lines []string, notice string, w int) []string {
 	isBorder := func(line string) bool { return chrome.IsBottomBorder(l, line) }
 	if i := slices.IndexFunc(covered, isBorder); i >= 0 && len(visible) > 0 {
 		last := len(visible) - 1
+		if slices.ContainsFunc(lines[last:len(visible)+i], hasText) && last > 0 {
+			visible = look.OverlayAt(visible, []string{" " + l.Signs.Ellipsis}, w-3, last-1, w)
+		}
 		visible[last] = covered[i]
 		if last > 0 && isBorder(visible[last-1]) { // only the top border of the box was left
 			visible[last] = l.Fit("", w)
 		}
 	}
 	return slices.Concat(visible, rows, lines[bar:])
+}
+
+// hasText reports whether a line has more than borders and spaces.
+func hasText(line string) bool {
+	return strings.ContainsFunc(ansi.Strip(line), func(r rune) bool { return unicode.IsLetter(r) || unicode.IsDigit(r) })
 }
 
 // NoticeRows returns the lines that [WithNotice] draws on a screen of w by h cells.

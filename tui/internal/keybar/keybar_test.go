@@ -32,7 +32,7 @@ func TestFitDropsTheLeastEssentialHints(t *testing.T) {
 
 func TestNoticeLeavesTheBar(t *testing.T) {
 	got := WithNotice(uitest.PlainLook(false), []string{"1", "2", "3", "╰─╯", "bar"}, "one two six ten", 7)
-	if want := []string{"1", "╰─╯", " one   ", " two … ", "bar"}; !slices.Equal(got, want) {
+	if want := []string{"1    … ", "╰─╯", " one   ", " two … ", "bar"}; !slices.Equal(got, want) {
 		t.Errorf("got %q, want %q", got, want)
 	}
 }

@@ -33,10 +33,8 @@ func (m *Model) summary(h int) []string {
 		needed++ // a blank line below the definition
 	}
 	table = look.Indent(look.Indent(table))
-	if len(table)+needed+2 <= h {
-		table = slices.Concat([]string{""}, table, []string{""})
-	}
-	return append(table, m.box(title, min(needed, h-len(table)), means, notes)...)
+	table = append(table, chrome.Spread(h-len(table)-needed, 1).Blank(m.look, m.w)...)
+	return append(table, m.box(title, h-len(table), means, notes)...)
 }
 
 // outcomes returns the rows of the table, including the user's predictions.

@@ -2,8 +2,8 @@ package player
 
 import "lockstep/internal/course"
 
-// This file lays out the start of a lesson. In a window of any size, that is the picture and the explanation. A large window
-// has them near its middle, and opens the other panes only at the user's request.
+// This file decides what a lesson starts with. In a window of any size, that is the picture and the explanation. Outside the
+// course, the lock's code follows them if it has room. The other panes open only at the user's request.
 
 // isLesson reports whether the branch is a built-in lesson, with or without the user's moves.
 func (b *branch) isLesson() bool { return course.IsLesson(b.rec.Plan.Scenario) && !b.isCounterexample }
@@ -15,20 +15,25 @@ func (g geometry) isCalm() bool {
 }
 
 // showsOnlyPicture reports whether the picture and the explanation have the window to themselves.
-func (g geometry) showsOnlyPicture() bool { return g.isCalm() && !g.panes.asksForPanes() }
+func (g geometry) showsOnlyPicture() bool {
+	return g.isCalm() && !g.panes.asksForPanes() && !g.showsOfferedCode()
+}
 
-// topMargin returns the number of blank lines above the picture. It never takes lines that the picture or the usual text need.
-func (g geometry) topMargin() int {
-	const usualHeight = 24 // of a picture with lifelines, and the text
-	if !g.showsOnlyPicture() {
-		return 0
-	}
-	body := g.windowHeight - frameRows
-	free := body - g.pictureHeight(g.w) - easyTextHeight
-	if g.panes.topology.IsOutline(g.branch.rec) { // it may be much taller than usual
-		free /= 2
-	}
-	return max(0, min(free, (body-usualHeight)/2))
+// startsWithCode reports whether the lesson opens with its code in this window. That stays true after the user has closed it.
+func (g geometry) startsWithCode() bool {
+	return g.item == nil && g.branch.isLesson() && g.branch.rec.Plan.UsesLock() && g.hasRoomForPanes()
+}
+
+// showsOfferedCode reports whether the code is open although the user has not asked for it.
+func (g geometry) showsOfferedCode() bool {
+	isWanted := g.isCalm() && !g.panes.asksForPanes() && !g.panes.all[sourcePane].closed
+	return isWanted && g.startsWithCode() && g.codeFitsBeneathText()
+}
+
+// codeFitsBeneathText reports whether the branch leaves enough lines for the code, in a window with room for panes. Its
+// lifelines or its longest text may take too many.
+func (g geometry) codeFitsBeneathText() bool {
+	return g.hasRoomForPanes() && g.windowRowsBeneathPicture()-g.wholeTextHeight() >= minPanesHeight
 }
 
 // layoutCalmCode gives the code all of h lines, starting at line top. It shares them only with the picture, if that is the pane at
@@ -42,4 +47,23 @@ func (g geometry) layoutCalmCode(left, top, h int) []rect {
 		code = g.codeColumnWidth()
 	}
 	return []rect{{mainPane, 0, top, g.w - code, h}, {sourcePane, g.w - code, top, code, h}}
+}
+
+// showsOfferedCode reports whether the screen has the code although the user has not asked for it. A summary takes its place.
+func (m *Model) showsOfferedCode() bool { return m.geometry().showsOfferedCode() && !m.showsSummary() }
+
+// toggleCode closes the code if the user can see it, and otherwise opens it.
+func (m *Model) toggleCode() {
+	if m.showsOfferedCode() {
+		m.panes.close(m.scannedBranch(), sourcePane)
+		return
+	}
+	m.panes.toggleCode(m.scannedBranch())
+}
+
+// AskForCode handles the key for the code if the user has pressed it on a screen that hid the offered code. That then stays open.
+func (m *Model) AskForCode() {
+	if !m.showsOfferedCode() {
+		m.toggleCode()
+	}
 }

@@ -10,6 +10,7 @@ import (
 	"lockstep/internal/repotest/tier"
 	"lockstep/internal/repotest/uitest"
 	"lockstep/scenarios"
+	"lockstep/tui/internal/chrome"
 )
 
 // largeWindows ends with two that are wide and low. The last is folded.
@@ -54,11 +55,11 @@ func (d *driver) paneTitles() (titles []string) {
 	return titles
 }
 
-func TestLargeWindowShowsThePanesOfASmallOne(t *testing.T) {
+func TestLargeWindowAddsOnlyTheCode(t *testing.T) {
 	tier.Slow(t)
 	inLargeWindows(t, func(t *testing.T, rec *scenarios.Recording, window [2]int) {
 		large, small := openInWindow(t, rec, window, Options{NoQuiz: true}), openInWindow(t, rec, [2]int{80, 24}, Options{NoQuiz: true})
-		large.atEveryStep(func() {
+		large.closeOfferedCode().atEveryStep(func() {
 			small.m.GoToStep(large.m.currentBranch().stepIndex() + 1)
 			if got, want := large.paneTitles(), small.paneTitles(); !slices.Equal(got, want) {
 				t.Fatalf("got the panes %q, want %q:\n%s\n%s", got, want, large.screen(), small.screen())
@@ -88,7 +89,7 @@ func TestZoomKeepsTheExplanation(t *testing.T) {
 		d := openInWindow(t, rec, window, Options{NoQuiz: true})
 		for _, key := range []string{"z", "s", "s", "T", "T", "tab"} { // each zooms another pane, or in another layout
 			d.press(key)
-			text := d.m.narration().explanationLines(d.m.geometry().textWidth() - 4)
+			text := d.m.narration().explanationLines(chrome.ProseWidth(d.m.geometry().textWidth() - 4))
 			d.expect("esc restore", "╭ why", uitest.Text(text[:1]))
 		}
 	})
@@ -97,7 +98,7 @@ func TestZoomKeepsTheExplanation(t *testing.T) {
 func TestCodeTakesTheFreeHeight(t *testing.T) {
 	tier.Slow(t)
 	inLargeWindows(t, func(t *testing.T, rec *scenarios.Recording, window [2]int) {
-		d := openInWindow(t, rec, window, Options{NoQuiz: true}).press("s").expect("╭ code", "╭ why").expectAbsent("╭ sequence diagram", "╭ queue")
+		d := openInWindow(t, rec, window, Options{NoQuiz: true}).closeOfferedCode().press("s").expect("╭ code", "╭ why").expectAbsent("╭ sequence diagram", "╭ queue")
 		rects := d.m.layout()
 		code := rects[slices.IndexFunc(rects, func(r rect) bool { return r.pane == sourcePane })]
 		free := d.m.h - frameRows - d.m.explanationHeight()

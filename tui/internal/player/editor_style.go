@@ -6,6 +6,7 @@ import (
 	"lockstep/internal/course/board"
 	"lockstep/internal/i18n"
 	"lockstep/internal/presentation/look"
+	"lockstep/internal/presentation/pane"
 	"lockstep/internal/text/mistake"
 	"lockstep/tui/internal/boardview"
 	"lockstep/tui/internal/textedit"
@@ -14,7 +15,7 @@ import (
 // colorLine highlights a line of the editor as the board does.
 func colorLine(l *look.Look, line string) (pieces []textedit.Piece) {
 	for _, span := range board.Highlight(line) {
-		paint := func(text string) string { return l.Paint(boardview.RoleOf(span), text) }
+		paint := func(text string) string { return l.Paint(pane.RoleOf(span), text) }
 		pieces = append(pieces, textedit.Piece{Size: len(span.Text), Paint: paint})
 	}
 	return pieces

@@ -15,8 +15,24 @@ import (
 const minBodyHeight = 7
 
 // explanationHeight returns the height of the explanation box, including its border, or of the overlay that replaces
-// it. The box grows for a long step: over the lines that describe the picture, or while other panes keep minBodyHeight lines.
+// it. Beneath a picture, it is the last frame unless other panes follow.
 func (m *Model) explanationHeight() int {
+	if m.showsReleaseBars() {
+		return m.h - frameRows - m.releaseBarsHeight()
+	}
+	h := m.neededExplanationHeight()
+	if g := m.geometry(); !g.laysOutPicture() || g.hasPanesBeside() {
+		return h
+	}
+	if rest := m.h - frameRows - m.bodyHeight() - h; rest > 0 && !m.fillsWithPanes(rest) {
+		return h + rest
+	}
+	return h
+}
+
+// neededExplanationHeight returns the least height of the explanation or its overlay. The box grows for a long step: over the lines
+// that describe the picture, or while other panes keep minBodyHeight lines.
+func (m *Model) neededExplanationHeight() int {
 	g := m.geometry()
 	overlayHeight := m.bottomOverlayHeight()
 	switch {
@@ -58,10 +74,10 @@ func (cache *explanationCache) maxLines(w int) (lines, withCalls int) {
 	if cache.width != w {
 		cache.width, cache.lines, cache.linesWithCalls = w, 0, 0
 		for _, text := range cache.texts {
-			n := len(look.Wrap(text.rest, w))
+			n := len(look.Wrap(text.rest, chrome.ProseWidth(w)))
 			cache.lines = max(cache.lines, n)
 			if text.definition != "" {
-				n += len(look.Wrap(text.definition, w))
+				n += len(look.Wrap(text.definition, chrome.ProseWidth(w)))
 			}
 			if text.calls != "" {
 				n += min(len(look.Wrap(text.calls, w)), maxCallRows)
@@ -140,7 +156,7 @@ func (m *Model) explanationBox() []string {
 func (m *Model) drawExplanation(w, h int) []string {
 	title := m.explanation.Name()
 	if m.inTimeLapse() {
-		return m.look.Box(title, look.Indent(m.timeLapseText(w-4, h-2)), w, h, false)
+		return m.look.Box(title, look.Indent(m.timeLapseText(chrome.ProseWidth(w-4), h-2)), w, h, false)
 	}
 	lines, definesTerm := m.narration().fitText(w-4, h-2)
 	if !definesTerm {

@@ -12,6 +12,7 @@ import (
 	"lockstep/internal/presentation/walkthrough"
 	"lockstep/internal/text/cells"
 	"lockstep/internal/text/keys"
+	"lockstep/tui/internal/chrome"
 	"lockstep/tui/internal/keybar"
 )
 
@@ -23,7 +24,8 @@ type feedback struct {
 	baseOverlay
 	text         func() []paragraph
 	showsHints   bool // the hints that have been revealed follow the text
-	endsWithHint bool // the last paragraph is a hint, which must stay visible if the text is cut
+	endsWithHint bool // the last paragraph is a new hint, to which a long text scrolls
+	top, maxTop  int  // the first visible line, and its limit in the latest view
 }
 
 func (m *Model) showFeedback(text func() []paragraph) { m.overlay = &feedback{text: text} }
@@ -64,6 +66,9 @@ func (f *feedback) keyHints(from host) []look.KeyHint {
 
 func (f *feedback) handleKey(from host, k tea.KeyPressMsg) request {
 	wb := from.workbench()
+	if f.scroll(k.String()) {
+		return nil
+	}
 	action := keys.Task.ActionOf(k.String())
 	if r := wb.exerciseRequest(action); r != nil {
 		return r
@@ -102,15 +107,37 @@ func (f *feedback) view(from host, w, h int) []string {
 		lines = wb.look.Wrap(look.Faint, walkthrough.Format(wb.look, "verify.running"), w-4)
 	}
 	for _, p := range f.paragraphs(wb.task) {
-		for _, line := range wrapWithSource(p.Text, w-4) {
+		for _, line := range wrapWithSource(p.Text, chrome.ProseWidth(w-4)) {
 			lines = append(lines, wb.look.Paint(p.Role, line))
 		}
 	}
 	room := min(len(lines), max(0, h-2))
+	f.maxTop = len(lines) - room
+	top := min(f.top, f.maxTop)
 	if f.endsWithHint {
-		lines = lines[len(lines)-room:]
+		top = f.maxTop
 	}
-	return textBox(wb.look, format(wb.look, "title.lock"), lines[:room], w)
+	box := textBox(wb.look, format(wb.look, "title.lock"), lines[top:top+room], w)
+	return chrome.WithFooter(wb.look, box, strings.TrimSpace(chrome.RangeLabel(wb.look, top, top+room, len(lines))))
+}
+
+// scroll handles the arrow keys if the text is too long for its box, and reports whether it has.
+func (f *feedback) scroll(key string) bool {
+	action := keys.Pager.ActionOf(key)
+	isArrow := action == keys.Up || action == keys.Down
+	if f.maxTop == 0 || !isArrow {
+		return false
+	}
+	if f.endsWithHint {
+		f.top = f.maxTop
+		f.endsWithHint = false
+	}
+	if action == keys.Up {
+		f.top = max(0, f.top-1)
+	} else {
+		f.top = min(f.top+1, f.maxTop)
+	}
+	return true
 }
 
 // wrapWithSource wraps text to w cells, except for indented lines, which quote source code. If a source line is

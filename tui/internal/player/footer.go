@@ -67,7 +67,9 @@ func (m *Model) editHints() []look.KeyHint {
 
 // layoutHints returns the hint for the keys that open the other panes, while a large window has room to spare for them.
 func (m *Model) layoutHints() []look.KeyHint {
-	if m.geometry().topMargin() == 0 || m.currentBranch().awaitsMove() || m.opts.Item.Hides(course.Panes) {
+	g := m.geometry()
+	isClosed := g.isCalm() && !m.panes.asksForPanes()
+	if !isClosed || g.spacing().Gap == 0 || m.currentBranch().awaitsMove() || m.opts.Item.Hides(course.Panes) {
 		return nil
 	}
 	return []look.KeyHint{keybar.MorePanes(keys.Player)}
@@ -103,6 +105,8 @@ func (m *Model) situationHints() []look.KeyHint {
 		return []look.KeyHint{keybar.Labelled(keys.Player, keys.Proceed, m.format("title.end"))}
 	case m.opts.Item.Hides(course.Code):
 		return nil
+	case m.showsOfferedCode():
+		return []look.KeyHint{keybar.Labelled(keys.Player, keys.Code, keytext.Label("hide-code"))}
 	}
 	return keybar.Hints(keys.Player, keys.Code)
 }

@@ -42,18 +42,24 @@ func (g geometry) pictureSize() topology.Size {
 	return topology.Compact
 }
 
-// pictureHeight returns the height of the picture and the lines that describe it, at width w. An outline of znodes has no
-// fixed size, so it gets up to half of a tall window.
+// pictureHeight returns the height of the picture, the lines that describe it and the gap below them, at width w. An outline of
+// znodes has no fixed size, so it gets up to half of a tall window.
 func (g geometry) pictureHeight(w int) int {
-	h := topology.PaneHeight(w, g.pictureSize()) + g.addedStripRows(w)
+	h := g.describedHeight(w)
 	if g.panes.topology.IsOutline(g.branch.rec) {
-		return max(h, g.panes.topology.OutlineHeight(g.branch.rec, w, (g.windowHeight-frameRows)/2))
+		h = max(h, g.panes.topology.OutlineHeight(g.branch.rec, w, (g.windowHeight-frameRows)/2, g.spacing()))
 	}
-	return h
+	return h + g.addedStripRows(w) + g.gapBelowPicture(w)
 }
 
-// addedStripRows returns the lines that the lifelines add to a picture of width w. They take the fewest that they need from the text,
-// and more only if neither the text nor the panes miss them.
+// describedHeight returns the height of the picture of a lock with its headline and its legend, at width w.
+func (g geometry) describedHeight(w int) int {
+	spacing := g.spacing()
+	return topology.PaneHeight(w, g.pictureSize()) + spacing.Arrows + spacing.Gap
+}
+
+// addedStripRows returns the lines that the lifelines add to a picture of width w. In a window without gaps, they take the
+// fewest that they need from the text.
 func (g geometry) addedStripRows(w int) int {
 	const legendHeight = 1 // which the lifelines replace if they must
 	const fewest = topology.UsualStripHeight - legendHeight
@@ -61,25 +67,29 @@ func (g geometry) addedStripRows(w int) int {
 	if w < minWidth {
 		return 0
 	}
-	beneath := g.windowHeight - frameRows - topology.PaneHeight(w, g.pictureSize())
-	unused := beneath - easyTextHeight
-	if beneath-fewest >= minTextHeight+minPanesHeight { // panes fit beneath the text, so keep their lines too
-		unused -= minCodeHeight
+	if spacing := g.spacing(); spacing.Gap > 0 {
+		return g.framedStripRows(spacing)
 	}
-	spare := min(beneath-tightTextHeight, max(fewest, unused))
+	beneath := g.windowHeight - frameRows - topology.PaneHeight(w, g.pictureSize())
+	spare := min(beneath-tightTextHeight, fewest)
 	return max(0, min(spare, g.panes.topology.StripHeight(g.branch.rec, spare+legendHeight)))
 }
 
 // rowsBeneathPicture returns the number of lines between a picture of the full width and the timeline.
 func (g geometry) rowsBeneathPicture() int { return g.h - frameRows - g.pictureHeight(g.w) }
 
+// windowRowsBeneathPicture is like rowsBeneathPicture, but includes the lines of a notice, which must not rearrange the panes.
+func (g geometry) windowRowsBeneathPicture() int {
+	return g.windowHeight - frameRows - g.pictureHeight(g.w)
+}
+
 // figureBottom returns the first line of the screen that a dialog may cover. The lines that describe the picture may be
 // covered, but the picture itself may not.
 func (g geometry) figureBottom() int {
 	if g.panes.topology.IsOutline(g.branch.rec) { // its last lines list the clients
-		return g.topMargin() + g.pictureHeight(g.w) - g.addedStripRows(g.w)
+		return g.pictureHeight(g.w) - g.addedStripRows(g.w) - g.gapBelowPicture(g.w)
 	}
-	return 1 + g.topMargin() + int(g.pictureSize())
+	return 1 + g.pictureSize().Spaced(g.spacing())
 }
 
 // showsPicture reports whether the picture is at the top of the screen.
@@ -109,8 +119,11 @@ func (g geometry) codeReplacesPicture() bool {
 	if g.hasPanesBeside() {
 		return g.w < sourceColumnWidth
 	}
+	if g.codeFitsBeneathText() {
+		return false
+	}
 	// The code gives up a few lines to the lifelines, rather than replace the whole picture because of them.
-	return g.rowsBeneathPicture()-g.textHeightBeneathPicture() < minCodeHeight-g.addedStripRows(g.w)
+	return g.windowRowsBeneathPicture()-g.textHeightBeneathPicture() < minCodeHeight-g.addedStripRows(g.w)
 }
 
 // hidesSidebar reports whether the course has hidden the side panes, and the user has opened none.
@@ -122,11 +135,14 @@ func (g geometry) hidesSidebar() bool {
 // hasPanesBeside reports whether the picture shares its lines with other panes. That happens only at the user's request, in
 // a window that has no room for them beneath it.
 func (g geometry) hasPanesBeside() bool {
+	if !g.panes.asksForPanes() || g.panes.zoomed || g.codeFitsBeneathText() {
+		return false
+	}
 	text := minTextHeight
 	if g.hasSteadySidebar() { // a text that grew would move the panes beneath it
 		text = g.longestTextHeight()
 	}
-	return g.panes.asksForPanes() && !g.panes.zoomed && g.rowsBeneathPicture() < text+minPanesHeight
+	return g.windowRowsBeneathPicture() < text+minPanesHeight
 }
 
 // longestTextHeight returns the height that the run's longest explanation or question needs beneath the picture.
@@ -135,18 +151,23 @@ func (g geometry) longestTextHeight() int {
 	return max(lines+2, g.predictions.maxQuestionHeight(g.w, g.h), minTextHeight)
 }
 
+// wholeTextHeight returns the height at which the explanation has all of its text, and usually its blank lines too.
+func (g geometry) wholeTextHeight() int { return max(g.longestTextHeight(), easyTextHeight) }
+
 // textHeightBeneathPicture returns the height that the run's longest explanation or question needs. It includes the remaining
 // lines too, unless they can hold the other panes.
 func (g geometry) textHeightBeneathPicture() int {
 	need, rows := g.longestTextHeight(), g.rowsBeneathPicture()
 	switch {
-	case g.topMargin() > 0:
-		return min(max(need, easyTextHeight), rows-g.topMargin())
+	case g.showsOnlyPicture():
+		return rows
+	case g.isCalm() && g.codeFitsBeneathText():
+		return g.wholeTextHeight()
 	case g.hasPanesBeside():
 		return min(need, g.h-frameRows-g.pictureHeight(g.w-g.sidebarWidth()))
 	case g.panes.asksForPanes():
 		return min(need, rows-minPanesHeight)
-	case rows-need >= minPanesHeight:
+	case g.windowRowsBeneathPicture()-need >= minPanesHeight:
 		return need
 	}
 	return rows
@@ -233,16 +254,19 @@ func (g geometry) zoomedTextHeight() int {
 	return max(minTextHeightBeneathCode, min(lines+2, g.h/4))
 }
 
-// zoomedPictureHeight returns the height of the zoomed picture. It takes the lines that are too few for another use.
+// zoomedPictureHeight returns the height of the zoomed picture. An outline takes all the lines that the text leaves. In a window
+// without gaps, the picture of a lock gains a line for its legend and the rest of its lifelines.
 func (g geometry) zoomedPictureHeight() int {
 	const legendRows = 1 // which otherwise gives way to the traffic
-	room := g.h - frameRows - g.steadyHeight()
 	own := g.pictureHeight(g.w)
-	leavesRoomForDiagram := room-own-legendRows >= minPanesHeight
-	if leavesRoomForDiagram && !g.panes.topology.IsOutline(g.branch.rec) {
-		return own + legendRows
+	room := max(own, g.h-frameRows-g.steadyHeight())
+	switch {
+	case g.panes.topology.IsOutline(g.branch.rec):
+		return room
+	case g.spacing().Gap > 0:
+		return own
 	}
-	return max(own, room)
+	return min(room, g.describedHeight(g.w)+legendRows+g.panes.topology.StripHeight(g.branch.rec, room))
 }
 
 func (g geometry) sidebarWidth() int { return max(28, min(g.w*2/5, 60)) }

@@ -17,7 +17,7 @@ func playerActions() map[keys.Action]func(*Model) tea.Cmd {
 		keys.Proceed:          proceed,
 		keys.Back:             escape,
 		keys.WhatIf:           openPicker,
-		keys.Code:             func(m *Model) tea.Cmd { m.panes.toggleCode(m.scannedBranch()); return nil },
+		keys.Code:             func(m *Model) tea.Cmd { m.toggleCode(); return nil },
 		keys.Hint:             (*Model).offerHint,
 		keys.Leave:            quit,
 		keys.PreviousMessage:  prevEvent,
@@ -80,7 +80,7 @@ func goBack(m *Model) tea.Cmd {
 }
 
 // escape undoes the first of these that applies: playback, the filter, following a client, the view of a counterexample,
-// the zoom, a pane, and the user's moves or set-up. Otherwise it leaves the run.
+// the zoom, a pane, the user's moves or set-up, and the code with which the lesson has opened. Otherwise it leaves the run.
 func escape(m *Model) tea.Cmd {
 	switch b := m.currentBranch(); {
 	case m.autoplay.isOn:
@@ -101,6 +101,8 @@ func escape(m *Model) tea.Cmd {
 		m.panes.closeAskedPane(m.scannedBranch())
 	case m.tree.scriptedBranch() >= 0:
 		m.returnToScript()
+	case m.showsOfferedCode():
+		m.toggleCode()
 	default:
 		return goBack(m)
 	}

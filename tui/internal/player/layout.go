@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"lockstep/internal/presentation/look"
+	"lockstep/internal/presentation/pane"
 	"lockstep/internal/text/cells"
 	"lockstep/tui/internal/chrome"
 	"lockstep/tui/internal/keybar"
@@ -43,7 +44,7 @@ func (m *Model) bodyHeight() int {
 	case g.hasPanesBeside():
 		return m.h - frameRows - g.steadyHeight()
 	}
-	return g.topMargin() + g.pictureHeight(m.w)
+	return g.pictureHeight(m.w)
 }
 
 // layout returns the rectangle of each visible pane, starting with the main or the zoomed one.
@@ -67,7 +68,7 @@ func (m *Model) layout() []rect {
 func (m *Model) layoutZoomed() []rect {
 	zoomed := rect{m.panes.focus, 0, 1, m.w, m.bodyHeight()}
 	top := zoomed.y + zoomed.h + m.explanationHeight()
-	if h := m.h - 2 - top; h >= minPanesHeight {
+	if h := m.h - 2 - top; h > 0 {
 		return []rect{zoomed, {sequenceBeneath, 0, top, m.w, h}}
 	}
 	return []rect{zoomed}
@@ -85,9 +86,33 @@ func (m *Model) lines() []string {
 	if m.geometry().isFolded() {
 		return m.foldedLines()
 	}
-	if lines := m.questionAboveNotice(); lines != nil {
-		return lines
+	notice := keybar.NoticeRows(m.look, m.notice, m.w, m.h)
+	restore, hasOwnRows := m.leaveRowsToNotice()
+	defer restore()
+	lines := m.unfoldedLines()
+	if !hasOwnRows {
+		return keybar.WithNotice(m.look, lines, m.notice, m.w)
 	}
+	return slices.Concat(lines[:m.windowHeight-1-len(notice)], notice, lines[m.h-1:])
+}
+
+// leaveRowsToNotice reduces the height to draw in, so that the notice covers nothing but the timeline. It reports false if there is
+// no notice, or the window cannot spare its rows.
+func (m *Model) leaveRowsToNotice() (restore func(), ok bool) {
+	rows := len(keybar.NoticeRows(m.look, m.notice, m.w, m.h))
+	h := m.h - rows
+	if hasTimeline := !m.isEditing() && !m.hidesRun(); hasTimeline {
+		h++
+	}
+	if rows == 0 || h < minHeight {
+		return func() {}, false
+	}
+	m.h = h
+	return func() { m.h = m.windowHeight }, true
+}
+
+// unfoldedLines renders a window of one column, without the notice.
+func (m *Model) unfoldedLines() []string {
 	lines := []string{m.headerLine().view()}
 	verdict := m.visibleVerdict()
 	switch {
@@ -102,7 +127,7 @@ func (m *Model) lines() []string {
 	}
 	if d, ok := m.overlay.(*confirmDialog); ok && d.previous != nil { // ask over the screen that the question is about
 		m.overlay = d.previous
-		lines = m.lines()[:m.h-1]
+		lines = m.unfoldedLines()[:m.h-1]
 		m.overlay = d
 	}
 	if m.showsOverlay() && m.overlay != overlay(verdict) {
@@ -117,25 +142,7 @@ func (m *Model) lines() []string {
 	if m.isEditing() { // the header names a key of the editor, and stays clickable
 		lines[0] = m.headerLine().view()
 	}
-	return keybar.WithNotice(m.look, append(lines, m.keyBar()), m.notice, m.w)
-}
-
-// questionAboveNotice renders an open question in the rows that the notice leaves, because the notice would otherwise cover
-// its last choices. It returns nil if there is no question, no notice, or no room.
-func (m *Model) questionAboveNotice() []string {
-	if _, asks := m.overlay.(*quizDialog); !asks || m.notice == "" {
-		return nil
-	}
-	notice, h := m.notice, m.h
-	defer func() { m.notice, m.h = notice, h }()
-	rows := keybar.NoticeRows(m.look, notice, m.w, h)
-	m.notice = ""
-	m.h -= len(rows)
-	if m.h < minHeight {
-		return nil
-	}
-	lines := m.lines()
-	return slices.Insert(lines, len(lines)-1, rows...)
+	return append(lines, m.keyBar())
 }
 
 // runView renders the panes, the explanation and the timeline.
@@ -153,8 +160,7 @@ func (m *Model) panesAndText() []string {
 	if beneath < 0 {
 		beneath = len(rects)
 	}
-	margin := m.look.FitAll(nil, m.w, m.geometry().topMargin())
-	above := m.cropForDialog(append(margin, m.drawPanes(rects[:beneath])...))
+	above := m.cropForDialog(m.drawPanes(rects[:beneath]))
 	return slices.Concat(above, m.explanationBox(), m.drawPanes(rects[beneath:]))
 }
 
@@ -213,5 +219,10 @@ func (m *Model) drawPane(r rect) []string {
 	if r.pane == countsPane && m.showsSummary() { // the summary's counts are those of the end
 		moment = m.moment()
 	}
-	return m.look.Box(title, p.View(moment, max(0, r.w-2), max(0, r.h-2)), r.w, r.h, r.pane == m.panes.focus)
+	box := m.look.Box(title, p.View(moment, max(0, r.w-2), max(0, r.h-2)), r.w, r.h, r.pane == m.panes.focus)
+	if code, ok := p.(*pane.Source); ok {
+		from, to, all := code.VisibleRows()
+		return chrome.WithFooter(m.look, box, strings.TrimSpace(chrome.RangeLabel(m.look, from, to, all)))
+	}
+	return box
 }

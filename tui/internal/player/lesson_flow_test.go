@@ -90,7 +90,7 @@ func TestCodeGetsFullWidth(t *testing.T) {
 	}{{80, 24, false}, {100, 30, false}, {120, 40, true}} {
 		d := openAsNewUser(t, uitest.Record(t, "queue"), Options{})
 		d.m.SetSize(c.w, c.h)
-		d.press("right", "right", "right", "s").expect("def acquire(my):", "wait(departure)", "c2 watches its predecessor")
+		d.closeOfferedCode().press("right", "right", "right", "s").expect("def acquire(my):", "wait(departure)", "c2 watches its predecessor")
 		rects := d.m.layout()
 		if code := rects[len(rects)-1]; code.pane != sourcePane || code.w != c.w {
 			t.Errorf("the code does not span the screen:\n%s", d.screen())

@@ -44,7 +44,7 @@ import (
 //
 //	branch, branchTree                    the runs, and the user's position in each
 //	task, lockFiles, checker              the exercise, the user's files and the background check
-//	paneSet, geometry, sidebar            which panes are open, and their sizes
+//	paneSet, geometry, sidebar            which panes are open, their sizes and the spare rows
 //	headerLine, narration, summaryText    the text around the picture
 //	stepFilter, autoplay                  which step comes next, and when
 //	realReplay                            the offer to repeat a run on real servers
@@ -276,13 +276,23 @@ func (m *Model) handleKey(msg tea.KeyPressMsg) tea.Cmd {
 	if m.overlay != nil {
 		return m.handleOverlayKey(msg)
 	}
-	if p, ok := m.panes.all[m.panes.focus].pane.(pane.Keyed); ok && !m.tooSmall() && p.Key(m.moment(), name) {
+	if p, ok := m.paneForKey(name).(pane.Keyed); ok && !m.tooSmall() && p.Key(m.moment(), name) {
 		return nil
 	}
 	if action := m.actions[keys.Player.ActionOf(name)]; action != nil {
 		return action(m)
 	}
 	return nil
+}
+
+// paneForKey returns the pane that may handle a key first. That is the focused one, or the code with which the lesson has opened.
+// The latter leaves the page keys to a presentation remote.
+func (m *Model) paneForKey(name string) pane.Pane {
+	action := keys.Player.ActionOf(name)
+	if isForCode := action == keys.Up || action == keys.Down || action == keys.Diff; isForCode && m.showsOfferedCode() {
+		return m.panes.all[sourcePane].pane
+	}
+	return m.panes.all[m.panes.focus].pane
 }
 
 // currentBranch returns the branch on the screen.

@@ -80,7 +80,9 @@ func (m *Model) clickOverlay(x, y int) tea.Cmd {
 	if m.tooSmall() {
 		return nil
 	}
+	restore, _ := m.leaveRowsToNotice()
 	box, left, top := m.renderOverlay()
+	restore()
 	at := pointer{x: x - left, y: y - top}
 	if 0 <= at.y && at.y < len(box) {
 		at.isOnOverlay = 0 <= at.x && at.x < look.Width(box[0])

@@ -16,6 +16,7 @@ import (
 	"lockstep/internal/record/usermove"
 	"lockstep/internal/text/cells"
 	"lockstep/trace/fault"
+	"lockstep/tui/internal/chrome"
 	"lockstep/tui/internal/topology"
 )
 
@@ -69,7 +70,7 @@ func (n narration) mainText(w int) []string {
 
 // requiredText returns the text that does not depend on spare room. It has the required calls, and no definition.
 func (n narration) requiredText(w int) []string {
-	return slices.Concat(n.requiredCalls(w, maxCallRows), n.mainText(w))
+	return slices.Concat(n.requiredCalls(w, maxCallRows), n.mainText(chrome.ProseWidth(w)))
 }
 
 // explanationLines returns the full explanation of the current step, wrapped to w cells.
@@ -103,16 +104,17 @@ func (n narration) opening() string {
 
 // fitText returns the text of the current step in at most h lines, and reports whether it includes a definition.
 func (n narration) fitText(w, h int) (lines []string, definesTerm bool) {
-	explanation, feedback, invitation := n.explanationLines(w), n.predictions.feedback(w), n.invitation(w)
+	prose := chrome.ProseWidth(w)
+	explanation, feedback, invitation := n.explanationLines(prose), n.predictions.feedback(prose), n.invitation(prose)
 	room := h - len(explanation) - len(feedback) - len(invitation)
 	calls := n.requiredCalls(w, max(room, min(1, h-1)))
 	if len(calls) > room {
-		return append(calls, n.shortenedText(slices.Concat(feedback, invitation), w, h-len(calls))...), false
+		return append(calls, n.shortenedText(slices.Concat(feedback, invitation), prose, h-len(calls))...), false
 	}
 	if !n.putsDefinitionsFirst() {
 		calls = n.callsAvoiding(scene.LosesCall, w, room)
 	}
-	definition := n.definition(w)
+	definition := n.definition(prose)
 	if len(calls)+len(definition) > room {
 		definition = nil
 	}

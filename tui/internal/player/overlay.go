@@ -5,6 +5,7 @@ import (
 
 	"lockstep/internal/presentation/look"
 	"lockstep/internal/text/keys"
+	"lockstep/tui/internal/chrome"
 	"lockstep/tui/internal/click"
 	"lockstep/tui/internal/keybar"
 	"lockstep/tui/internal/topology"
@@ -94,6 +95,7 @@ func (m *Model) renderOverlay() (box []string, x, y int) {
 		if m.hidesRun() {
 			return box, 0, bottom + 1 - len(box)
 		}
+		box = chrome.Stretch(m.look, box, m.explanationHeight(), true)
 		return box, 0, min(1+m.bodyHeight(), bottom-len(box))
 	}
 	if m.isEditing() || m.hidesRun() { // there is no timeline, or it means nothing to the code
@@ -103,7 +105,7 @@ func (m *Model) renderOverlay() (box []string, x, y int) {
 	x, y = look.Middle(box, m.w, bottom-1)
 	y++ // leave the header uncovered
 	if g.showsPicture() && !m.isEditing() && len(box) <= bottom-g.figureBottom() {
-		y = max(y, min(1+g.topMargin()+g.pictureHeight(m.w), bottom-len(box)))
+		y = max(y, min(1+g.pictureHeight(m.w), bottom-len(box)))
 	}
 	return box, x, y
 }

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"lockstep/internal/presentation/look"
+	"lockstep/tui/internal/chrome"
 )
 
 func (p *picker) view(from host, w, h int) []string {
@@ -16,9 +17,9 @@ func (p *picker) view(from host, w, h int) []string {
 	src := from.moveSource()
 	tab := &p.tabs[p.tab]
 	inner := w - frameWidth
-	about := src.look.Wrap(look.Faint, src.look.Transliterate(p.selected().about), inner)
+	about := src.look.Wrap(look.Faint, src.look.Transliterate(p.selected().about), chrome.ProseWidth(inner))
 	if p.outcome != "" {
-		about = src.look.Wrap(look.Voice, src.look.Transliterate(p.outcome), inner)
+		about = src.look.Wrap(look.Voice, src.look.Transliterate(p.outcome), chrome.ProseWidth(inner))
 	}
 	rows := max(1, min(p.wantedRows(src), h-otherLines))
 	p.rows = max(1, rows-max(0, len(about)-1))

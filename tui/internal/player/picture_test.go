@@ -47,13 +47,14 @@ func (w *pictureWatch) check() {
 	if faults := teatest.PictureFlaws(lines); faults != nil {
 		w.t.Fatalf("%q in:\n%s", faults, w.screen())
 	}
-	strip := w.m.geometry().addedStripRows(r.w) // a move that makes a timeout matter adds lifelines beneath the picture
+	g := w.m.geometry()
+	strip := g.addedStripRows(r.w) + g.gapBelowPicture(r.w) // a move that makes a timeout matter adds lifelines beneath the picture
 	w.compare("the area", fmt.Sprint(r.x, r.y, r.w, r.h-strip))
 	w.compare(fmt.Sprint("the strip after the moves ", w.m.Recording().Moves), fmt.Sprint(strip))
 	if w.m.panes.topology.IsOutline(w.m.Recording()) {
 		return
 	}
-	if r.w != w.m.w || len(lines) != int(topology.Boxed) {
+	if r.w != w.m.w || len(lines) != topology.Boxed.Spaced(g.spacing()) {
 		w.t.Fatalf("the picture is not boxed at the full width:\n%s", w.screen())
 	}
 	for _, client := range w.m.currentBranch().processes() {

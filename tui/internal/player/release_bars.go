@@ -54,8 +54,8 @@ func (m *Model) requestReleaseCosts() tea.Cmd {
 
 // releaseBarsHeight returns the number of lines of the bars, which leave room for the summary.
 func (m *Model) releaseBarsHeight() int {
-	const usualHeight = 20
-	return min(usualHeight+m.geometry().topMargin(), m.h-frameRows-m.explanationHeight())
+	const maxHeight = 24 // taller bars would show no more
+	return min(maxHeight, m.h-frameRows-max(easyTextHeight, m.bottomOverlayHeight()))
 }
 
 // showsReleaseBars reports whether the bars are the summary's picture. That takes a tall window, in which the user has asked for

@@ -22,7 +22,7 @@ func TestSummaryOfCostHasBars(t *testing.T) {
 		d.expect("waking").expectAbsent(barsTitle)
 		d.m.SetSize(120, 40)
 		d.press("left").expectAbsent(barsTitle)
-		d.press("s", "G").expectAbsent(barsTitle) // the user has asked for the code
+		d.closeOfferedCode().press("s", "G").expectAbsent(barsTitle) // the user has asked for the code
 	}
 	openWithRoomForBars(t, "crash-ephemeral").press("G").expectAbsent(barsTitle)
 	openWithRoomForBars(t, "herd", "n", "2").press("G").expectAbsent(barsTitle)

@@ -168,12 +168,18 @@ type (
 	leaveWith         struct{ msg tea.Msg }
 	openTask          struct{} // of the run's exercise
 	backToScript      struct{}
+	askForCode        struct{}
 	pickMoveAtKeyStep struct{ target *topology.Target } // which may be nil
 )
 
 func (r leaveWith) perform(m *Model) tea.Cmd         { return m.leave(r.msg) }
 func (openTask) perform(m *Model) tea.Cmd            { return m.resumeExercise() }
 func (r pickMoveAtKeyStep) perform(m *Model) tea.Cmd { return m.pickMoveFromSummary(r.target) }
+
+func (askForCode) perform(m *Model) tea.Cmd {
+	m.AskForCode()
+	return nil
+}
 
 func (backToScript) perform(m *Model) tea.Cmd {
 	m.returnToScript()

@@ -183,6 +183,8 @@ func (s *summary) handleKey(from host, k tea.KeyPressMsg) request {
 		s.top = max(0, s.top-1)
 	case keys.Down:
 		s.top++
+	case keys.Code:
+		return inOrder{dismiss{}, askForCode{}}
 	case keys.WhatIf:
 		return pickMoveAtKeyStep{}
 	case keys.Previous:
@@ -235,9 +237,9 @@ func (s *summary) view(from host, w, h int) []string {
 		title = strings.ToUpper(i18n.Text(term))
 	}
 	room := h - 2
-	lines := end.text.lines(inner, false)
+	lines := end.text.lines(chrome.ProseWidth(inner), false)
 	if len(lines) > room {
-		lines = end.text.lines(inner, true)
+		lines = end.text.lines(chrome.ProseWidth(inner), true)
 	}
 	room = max(0, min(room, len(lines)))
 	s.pageHeight = room

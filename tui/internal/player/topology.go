@@ -22,18 +22,25 @@ func (m *Model) layoutWithPicture() []rect {
 	if g.hasPanesBeside() {
 		return g.layoutPanes(mainPane, 1, m.bodyHeight())
 	}
-	picture := rect{mainPane, 0, 1 + g.topMargin(), m.w, g.pictureHeight(m.w)}
-	if g.showsOnlyPicture() {
-		return []rect{picture}
-	}
-	if m.showsSummary() && !m.panes.asksForPanes() { // a summary has one picture
-		return []rect{picture}
-	}
+	picture := rect{mainPane, 0, 1, m.w, g.pictureHeight(m.w)}
 	top := 1 + picture.h + m.explanationHeight()
-	if h := m.h - 2 - top; h >= m.panes.all[znodesPane].minHeight { // a tall dialog may have taken their lines
+	if h := m.h - 2 - top; h > 0 && !m.showsReleaseBars() {
 		return append([]rect{picture}, g.layoutPanes(sequenceBeneath, top, h)...)
 	}
 	return []rect{picture}
+}
+
+// fillsWithPanes reports whether panes take the h lines that a picture and the text beneath it leave. A tall dialog may leave too few.
+func (m *Model) fillsWithPanes(h int) bool {
+	switch {
+	case m.panes.zoomed:
+		return h >= minPanesHeight
+	case m.showsSummary() && !m.panes.asksForPanes(): // a summary has one picture
+		return false
+	case m.geometry().isCalm():
+		return h >= m.panes.all[sourcePane].minHeight
+	}
+	return h >= m.panes.all[znodesPane].minHeight
 }
 
 // drawPicture draws the picture for a rectangle of the layout. It may leave the rectangle's last lines unused.
@@ -43,6 +50,7 @@ func (m *Model) drawPicture(r rect) *topology.Picture {
 	m.panes.topology.NoTotals = m.showsSummary() // its text has those of the whole run
 	m.panes.topology.AllMessages = m.currentBranch().followsMessages()
 	m.panes.topology.KeepsAxis = len(m.predictions().feedback(m.w)) > 0 // an answer is about the times
+	m.panes.topology.Spacing = g.spacing()
 	m.panes.topology.Selected = nil
 	if p, ok := m.overlay.(*picker); ok {
 		m.panes.topology.Selected = p.selectedTarget()
@@ -53,8 +61,9 @@ func (m *Model) drawPicture(r rect) *topology.Picture {
 	if !m.panes.zoomed {
 		r.h = min(r.h, g.pictureHeight(r.w))
 	}
+	r.h -= g.gapBelowPicture(r.w)
 	if !m.panes.zoomed && m.panes.topology.StripHeight(m.Recording(), r.h) > 0 { // fit the lifelines above a tall text, which would cut them
-		r.h = min(r.h, max(m.h-frameRows-g.topMargin()-m.explanationHeight(), topology.PaneHeight(r.w, g.pictureSize())))
+		r.h = min(r.h, max(m.h-frameRows-m.explanationHeight(), g.describedHeight(r.w)))
 	}
 	return m.panes.topology.DrawWithStrip(m.shownMoment(), r.w, r.h)
 }

@@ -240,7 +240,8 @@ func (s *verdictScreen) view(from host, w, h int) []string {
 
 // boardText renders the verdict, the caption of any replay, and the hint in lines of w cells.
 func (s *verdictScreen) boardText(wb workbench, w int) boardview.Text {
-	text := boardview.Text{Verdict: look.Indent(s.text(wb, w-2)), Hint: look.Indent(drawHint(wb.look, s.hint, w-2))}
+	prose := chrome.ProseWidth(w - 2)
+	text := boardview.Text{Verdict: look.Indent(s.text(wb, prose)), Hint: look.Indent(drawHint(wb.look, s.hint, prose))}
 	if s.board != nil {
 		return text
 	}
@@ -248,8 +249,8 @@ func (s *verdictScreen) boardText(wb workbench, w int) boardview.Text {
 		text.Verdict = append(s.band(wb, w), text.Verdict...)
 	}
 	if s.replays.view() != nil {
-		text.MaxVerdictHeight = len(text.Verdict) + s.replays.maxCaptionHeight(wb.look, w-2)
-		text.Verdict = append(text.Verdict, look.Indent(s.replays.caption(wb.look, s.replays.current, w-2))...)
+		text.MaxVerdictHeight = len(text.Verdict) + s.replays.maxCaptionHeight(wb.look, prose)
+		text.Verdict = append(text.Verdict, look.Indent(s.replays.caption(wb.look, s.replays.current, prose))...)
 	}
 	return text
 }

@@ -9,6 +9,7 @@ import (
 	"lockstep/internal/course"
 	"lockstep/internal/i18n"
 	"lockstep/internal/presentation/walkthrough"
+	"lockstep/internal/repotest/teatest"
 	"lockstep/internal/repotest/tier"
 	"lockstep/internal/repotest/uitest"
 	"lockstep/scenarios"
@@ -46,14 +47,15 @@ func (d *driver) expectWholeOn(screen string, texts ...string) {
 	}
 }
 
-// readLesson steps to the summary, giving the answer that has the longest feedback, and checks that no text is cut. It returns
-// the unwrapped screens.
+// readLesson steps to the summary, giving the answer that has the longest feedback, and checks that each screen fills its
+// window and cuts no text. It returns the unwrapped screens.
 func (d *driver) readLesson() (seen string) {
 	b := d.m.currentBranch()
 	answers := d.m.predictions().longestAnswers()
 	for {
 		view := d.m.View()
 		uitest.CheckSize(d.t, view, d.m.w, d.m.h)
+		teatest.CheckLayout(d.t, view)
 		screen := uitest.Plain(view)
 		seen += unwrap(screen)
 		switch o := d.m.overlay.(type) {
@@ -107,18 +109,13 @@ func inEachLanguage(t *testing.T, name string, test func(*testing.T)) {
 // The test also covers the variant of a lesson to which its summary leads.
 func TestNoLessonCutsItsText(t *testing.T) {
 	tier.Slow(t)
-	inLargeWindow := uitest.SampleLessons(t)
 	for _, lesson := range scenarios.Names() {
-		windows := [][2]int{tier.SmallWindow}
-		if slices.Contains(inLargeWindow, lesson) {
-			windows = append(windows, tier.LargeWindow)
-		}
 		runs := []*scenarios.Recording{uitest.Record(t, lesson)}
 		if next := runs[0].Plan.Card.Next; next != nil && next.Lesson == "" {
 			runs = append(runs, uitest.Record(t, lesson, asPairs(next.Values)...))
 		}
 		inEachLanguage(t, lesson, func(t *testing.T) {
-			for _, window := range windows {
+			for _, window := range tier.Windows(t, i18n.Language(), i18n.Languages(), lesson) {
 				for _, rec := range runs {
 					openAsNewUser(t, rec, Options{}).in(window).readLesson()
 				}
@@ -156,4 +153,18 @@ func asPairs(values map[string]string) (pairs []string) {
 		pairs = append(pairs, name, value)
 	}
 	return pairs
+}
+
+// A new branch has a notice of two lines, and a text that fills its box.
+func TestNoticeCutsNoText(t *testing.T) {
+	rec := uitest.Record(t, "queue")
+	inEachLanguage(t, "queue", func(t *testing.T) {
+		for _, move := range []string{"1 t", "1 p", "3 c", "2 x", "4 v", "n"} {
+			for _, window := range tier.Windows(t, i18n.Language(), i18n.Languages(), move) {
+				d := openAsNewUser(t, rec, Options{}).in(window).press("right", "right", "right", "right", "f").press(strings.Fields(move)...)
+				teatest.CheckLayout(t, d.screen())
+				d.expectWhole(d.m.notice, d.m.narration().explanation(), uitest.Text(d.m.narration().invitation(d.m.w)))
+			}
+		}
+	})
 }

@@ -115,7 +115,7 @@ func (q *Question) Click(line int) string {
 
 // View renders the question in a box that is w cells wide. The choices scroll if the box would be taller than h lines.
 func (q *Question) View(w, h int) []string {
-	inner := max(1, w-4)
+	inner := max(1, chrome.ProseWidth(w-4))
 	lines := look.Wrap(i18n.Text(q.question.Ask), inner)
 	if q.About != "" {
 		lines = append(lines, q.look.Wrap(look.Title, q.About, inner)...)

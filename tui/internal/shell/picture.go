@@ -4,10 +4,12 @@ import (
 	"context"
 	"slices"
 
+	"lockstep/internal/i18n"
 	"lockstep/internal/presentation/look"
 	"lockstep/internal/presentation/scene"
 	"lockstep/internal/presentation/walkthrough"
 	"lockstep/scenarios"
+	"lockstep/tui/internal/chrome"
 	"lockstep/tui/internal/topology"
 )
 
@@ -15,6 +17,8 @@ const (
 	znodeWidth = 15 // minimum width of a znode in the row, in cells, so that its name stays legible
 	// maxRowZnodes is the maximum number of znodes in a row. A solution with more clients may have one per client.
 	maxRowZnodes = 4
+
+	minTreeSize = 5 // the root, /zookeeper, and a znode with two children
 )
 
 // A taskPicture draws a task's znodes in a row above its clients, as a lesson does.
@@ -23,13 +27,22 @@ type taskPicture struct {
 	solution []*scene.Scene    // the flattened scene after the setup and after each command of the solution
 }
 
-// newTaskPicture returns the picture for a task, or nil if the znodes are better shown as an indented tree. That is the
-// case if no client holds a lock during the solution, and the znodes form a hierarchy or do not fit in a row.
-func newTaskPicture(ctx context.Context, task *scenarios.ShellTask) (*taskPicture, error) {
-	trees, err := playSolution(ctx, task)
+// choosePicture fits the picture to the solution of the task.
+func (m *Model) choosePicture(ctx context.Context) {
+	trees, err := playSolution(ctx, m.task)
 	if err != nil {
-		return nil, err
+		m.print(look.Bad, i18n.ErrorText(err))
+		return
 	}
+	m.picture = newTaskPicture(trees)
+	for _, tree := range trees {
+		m.treeSize = max(m.treeSize, len(tree.Entries))
+	}
+}
+
+// newTaskPicture returns the picture for the trees of a solution, or nil if the znodes are better shown as a tree. That is the
+// case if no client holds a lock during the solution, and the znodes form a hierarchy or do not fit in a row.
+func newTaskPicture(trees []*scene.Scene) *taskPicture {
 	p := &taskPicture{layout: scene.NewFlatLayout(trees)}
 	isLarge := false
 	for _, tree := range trees {
@@ -40,9 +53,9 @@ func newTaskPicture(ctx context.Context, task *scenarios.ShellTask) (*taskPictur
 	isAboutLock := slices.ContainsFunc(trees, hasHolder)
 	isAboutTree := isLarge || slices.ContainsFunc(trees, (*scene.Scene).HasHierarchy)
 	if isAboutTree && !isAboutLock {
-		return nil, nil
+		return nil
 	}
-	return p, nil
+	return p
 }
 
 func hasHolder(s *scene.Scene) bool {
@@ -67,11 +80,11 @@ func playSolution(ctx context.Context, task *scenarios.ShellTask) ([]*scene.Scen
 }
 
 // draw renders a session's tree. The title shows the number of znodes that do not fit, or the legend if all fit.
-func (p *taskPicture) draw(l *look.Look, tree *scene.Scene, w int, size topology.Size) []string {
+func (p *taskPicture) draw(l *look.Look, tree *scene.Scene, w int, size topology.Size, spacing chrome.Spacing) []string {
 	row, omitted := p.layout.Flatten(tree, max(w/znodeWidth, len(tree.Clients)))
 	titleNotes := topology.Legend(row)
 	if omitted > 0 {
 		titleNotes = []string{messages.N("omitted", omitted)}
 	}
-	return topology.Lock{Scene: row, Run: p.solution, Asides: titleNotes}.Draw(l, w, size).Lines()
+	return topology.Lock{Scene: row, Run: p.solution, Asides: titleNotes, Spacing: spacing}.Draw(l, w, size).Lines()
 }

@@ -2,6 +2,8 @@ package shell
 
 import (
 	"fmt"
+	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -21,7 +23,7 @@ func TestPictureIsSteadyInEveryTask(t *testing.T) {
 	for _, language := range i18n.Languages() {
 		i18n.Use(language)
 		for _, name := range catalog.TaskNames()[1:] { // the first is about the tree
-			sizes := []struct{ w, h, picture int }{{minWidth, minHeight, 6}, {80, 24, 6}, {120, 36, 10}}
+			sizes := []struct{ w, h, picture int }{{minWidth, minHeight, 6}, {80, 24, 6}, {120, 36, 0}}
 			for _, size := range tier.Sample(t, 1, sizes, language+name) {
 				d := open(t, name)
 				d.SetSize(size.w, size.h)
@@ -87,7 +89,7 @@ func TestOwnTaskGetsTheFormThatSuitsIt(t *testing.T) {
 			steady := teatest.SteadyPicture{Height: 6, Clients: strings.Fields(test.clients)}
 			for _, line := range d.task.Solution {
 				if test.clients == "" {
-					d.expect("\n /", "-╭ ZooKeeper")
+					d.expect("╭ ZooKeeper", "\n│ /", "│        · c1        │")
 				} else {
 					steady.Check(t, d.View())
 				}
@@ -97,8 +99,41 @@ func TestOwnTaskGetsTheFormThatSuitsIt(t *testing.T) {
 	}
 }
 
-func TestTreeTaskKeepsItsOutline(t *testing.T) {
-	open(t, "tree").paste("create /app\ncreate /app/host db1\n").expect("╰ app", "  ╰ host", "-╭ ZooKeeper")
+func TestTreeLooksLikeThePlayer(t *testing.T) {
+	for _, task := range []string{"", "tree"} {
+		for _, window := range [][2]int{tier.SmallWindow, tier.MediumWindow, tier.LargeWindow} {
+			d := open(t, task)
+			d.SetSize(window[0], window[1])
+			d.paste("create /app\nc2: create /app/host db1\n").expect("├ app", "│ ╰ host")
+			lines := strings.Split(uitest.Plain(d.View()), "\n")
+			bottom := slices.IndexFunc(lines, func(line string) bool { return strings.HasPrefix(line, "╰") })
+			boxes := regexp.MustCompile(`^ │ +· c1 +│ │ +· c2 +│`)
+			if !strings.HasPrefix(lines[1], "╭ ZooKeeper") || !boxes.MatchString(lines[bottom+2]) {
+				t.Errorf("want a frame under the header, and the clients right below it:\n%s", uitest.Plain(d.View()))
+			}
+		}
+	}
+}
+
+func TestLargeTreeTakesAColumnOfTheSandbox(t *testing.T) {
+	d := open(t, "")
+	for i := range 12 {
+		d.paste(fmt.Sprintf("create /a%d\n", i))
+	}
+	d.expect("╮╭ shell", "├ a0 ", "├ a11 ", "-more")
+}
+
+func TestTreeAgreesWithTheListingOfTheRoot(t *testing.T) {
+	open(t, "tree").paste("ls /\n").expect("[zookeeper]", "╰ zookeeper  built in")
+	open(t, "ephemeral").paste("ls /\n").expect("[zookeeper]", "no znodes besides /zookeeper")
+	open(t, "").paste("stat -w /zookeeper/config\n").expect("╰ config", "-absent")
+}
+
+func TestPictureOmitsWhatTheTaskIsNotAbout(t *testing.T) {
+	d := open(t, "tree").paste("create /app db1\n").expect(`app        "db1"`, "-persistent", "-version", "-ignore", "-requests")
+	d.SetSize(tier.LargeWindow[0], tier.LargeWindow[1])
+	d.paste("create -e /e\nset /app db2\n").expect("ephemeral ━ c1", `"db2" version 1`)
+	open(t, "").paste("create /app db1\n").expect(`"db1" version 0  persistent`)
 }
 
 func TestMistypedZnodeKeepsTheWiresStraight(t *testing.T) {

@@ -49,8 +49,11 @@ type Model struct {
 	mu      sync.Mutex         // held while session is in use
 	session *scenarios.Shell
 	task    *scenarios.ShellTask // nil in the sandbox
-	picture *taskPicture         // nil if the screen shows an outline
+	picture *taskPicture         // nil if the screen shows a tree
 	real    bool
+
+	treeSize      int // the znodes for which a tree always has room, so that the rest of the screen stays in place
+	commandFinder commandFinder
 
 	queue   []job              // jobs that have not started
 	cancel  context.CancelFunc // cancels the running job; nil if there is none
@@ -115,11 +118,10 @@ func New(ctx context.Context, session *scenarios.Shell, saved *scenarios.Recordi
 			return slices.Clone(s.Entries()), err
 		}}
 	}
+	m.treeSize = minTreeSize
 	if m.task != nil {
-		var err error
-		if m.picture, err = newTaskPicture(ctx, m.task); err != nil {
-			m.print(look.Bad, i18n.ErrorText(err))
-		}
+		m.commandFinder = newCommandFinder(session)
+		m.choosePicture(ctx)
 	}
 	return m
 }

@@ -9,6 +9,8 @@ import (
 
 	"lockstep/internal/course/catalog"
 	"lockstep/internal/i18n"
+	"lockstep/internal/repotest/teatest"
+	"lockstep/internal/repotest/tier"
 	"lockstep/internal/repotest/uitest"
 	"lockstep/scenarios"
 	"lockstep/tui/internal/player"
@@ -119,7 +121,7 @@ func TestTopologyFollowsSession(t *testing.T) {
 	if s := d.scene; len(s.Clients) != 2 || s.Clients[1].Name != "c3" || len(s.Edges) != 2 {
 		t.Errorf("clients %v and edges %v, want c1 as the owner and c3 as a watcher", s.Clients, s.Edges)
 	}
-	d.paste("create -e -s /a-long-name-\nc3: stat -w /a-long-name-0000000001\n").expect("━ c1  ◁┄ c3").paste("undo\nundo\n")
+	d.paste("create -e -s /a-long-name-\nc3: stat -w /a-long-name-0000000001\n").expect("━ c1  ◁┄ watched by c3").paste("undo\nundo\n")
 	d.paste("expire c1\n").expect("[c3] WATCHER::")
 	if !d.scene.Clients[1].Notified {
 		t.Error("c3 is not shown as notified")
@@ -163,11 +165,18 @@ func TestTasksFitTheScreen(t *testing.T) {
 		for _, name := range catalog.TaskNames() {
 			d := open(t, name)
 			goal := string([]rune(i18n.Text(d.task.Goal))[:12])
-			for _, line := range d.task.Solution {
-				d.expect(goal, "-"+uitest.TruncationMark).press("hint", "enter", line, "enter")
+			check := func(texts ...string) {
+				for _, window := range tier.Windows(t, language, i18n.Languages(), name) {
+					d.SetSize(window[0], window[1])
+					teatest.CheckLayout(t, d.expect(append(texts, goal, "-"+uitest.TruncationMark)...).View())
+				}
 			}
-			d.expect(goal, "✓ "+d.task.Summary(scenarios.TaskProgress{Commands: d.task.Par, Solved: true}))
-			for _, size := range [][2]int{{0, 0}, {20, 5}, {minWidth, minHeight}, {200, 60}} {
+			for _, line := range d.task.Solution {
+				check()
+				d.press("hint", "enter", line, "enter")
+			}
+			check("✓ " + d.task.Summary(scenarios.TaskProgress{Commands: d.task.Par, Solved: true}))
+			for _, size := range [][2]int{{0, 0}, {20, 5}, {minWidth, minHeight}, {minWidth, 60}, {200, minHeight}, {120, 12}, {200, 60}} {
 				d.SetSize(size[0], size[1])
 				d.expect()
 			}

@@ -2,6 +2,7 @@ package shell
 
 import (
 	"regexp"
+	"slices"
 
 	"lockstep/internal/presentation/look"
 )
@@ -18,9 +19,14 @@ func (m *Model) printStatField(field string) {
 	stat.fields = append(stat.fields, field)
 }
 
-// fieldRows puts as many fields as fit in each row of w cells.
-func fieldRows(fields []string, w int) (rows []string) {
+// fieldRows gives each field a row, as zkCli does. If they would push their command out of h rows, it puts as many as fit in each
+// row of w cells.
+func fieldRows(fields []string, w, h int) (rows []string) {
 	const separator = "   "
+	const otherRows = 4 // the command, the znode's data, the effect and a hint
+	if len(fields)+otherRows <= h {
+		return slices.Clone(fields)
+	}
 	for _, field := range fields {
 		if last := len(rows) - 1; last >= 0 && look.Width(rows[last]+separator+field) <= w {
 			rows[last] += separator + field

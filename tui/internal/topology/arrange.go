@@ -67,7 +67,7 @@ func (seats *seating) graph(s *scene.Scene, row rect) *graph {
 		entries: make([]rect, len(s.Entries)),
 		channel: rect{row.x, below, row.w, seats.clients[0].y - below},
 	}
-	g.border = g.channel.h - 2
+	g.border = seats.frame.h - 1 - below
 	private := seats.privateSpots(s, row.h < boxHeight)
 	spots := append(seats.sharedSpots(s, len(private) > 0), private...)
 	if most := (row.w + 1) / (minEntryWidth + 1); len(spots) > most {

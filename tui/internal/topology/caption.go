@@ -2,6 +2,7 @@ package topology
 
 import (
 	"cmp"
+	"slices"
 
 	"lockstep/internal/analysis/story"
 	"lockstep/internal/i18n"
@@ -10,22 +11,12 @@ import (
 	"lockstep/internal/text/cells"
 )
 
-// Draw draws s in h lines of w cells: the picture of the lock, its headline, and the traffic or the legend. It highlights
-// selected unless that is nil. The size of the picture depends only on w and h. For run, see [Lock].
-func Draw(s *scene.Scene, l *look.Look, w, h int, selected *Target, run ...*scene.Scene) *Picture {
-	p := newPicture(s, l, w, h, run...)
-	p.selected = selected
-	p.drawScene()
-	return p
-}
-
+// drawScene fills the picture with the lock, its headline, and the traffic or the legend. The size of the lock depends only on the
+// size of the picture.
 func (p *Picture) drawScene() {
 	w, h := p.width, p.height
 	switch {
 	case w < minWidth || h == 0:
-		return
-	case p.scene.IsRecipeTree():
-		p.drawRecipeTree()
 		return
 	case p.scene.Tree:
 		p.drawOutline()
@@ -35,7 +26,7 @@ func (p *Picture) drawScene() {
 		return
 	}
 	size := Compact
-	if h >= PaneHeight(w, Boxed) {
+	if h >= PaneHeight(w, Boxed)+p.spacing.Arrows+p.spacing.Gap {
 		size = Boxed
 	}
 	counts := p.counts()
@@ -43,16 +34,19 @@ func (p *Picture) drawScene() {
 	if hasCounts {
 		counts = nil
 	}
-	top := int(size)
+	top := size.Spaced(p.spacing)
 	p.drawLosses(seats)
 	lines := p.captionHeight(h - top)
+	if !p.hasHeadlines() { // blank lines in their place would widen the gap below the clients
+		lines = 0
+	}
 	isCramped := h-top-lines < max(1, min(p.stripHeight, UsualStripHeight))
 	if isCramped && lines > 1 && p.fitsCaption(lines-1) {
 		lines-- // the footer or the lifelines have a better use for the last line
 	}
 	if p.axisReplacesCaption(h - top) {
 		p.drawFooter(top, h-top-minStripHeight, nil, counts)
-		p.drawStrip(p.lifelines, h-minStripHeight, minStripHeight)
+		p.drawStrip(rect{0, h - minStripHeight, w, minStripHeight})
 		return
 	}
 	p.drawCaption(top, lines)
@@ -73,10 +67,15 @@ func (p *Picture) axisReplacesCaption(h int) bool {
 }
 
 // drawBeneathCaption divides the lines from y on between the footer and the lifelines. If the lifelines need them all, the traffic
-// moves beside the caption. A faulty link that does not fit there keeps a line of its own.
+// moves beside the caption. A faulty link that does not fit there keeps a line of its own. On a screen with gaps, the lifelines
+// have a frame in place of the gaps around them.
 func (p *Picture) drawBeneathCaption(y int, legend, counts []string) {
-	const maxFooterHeight = 2
 	room := p.height - y
+	if p.spacing.Gap > 0 {
+		p.drawFooter(y, min(room, 1), legend, counts)
+		p.drawSpacedStrip(rect{0, y + 1, p.width, room - 1})
+		return
+	}
 	strip := min(p.stripHeight, room, max(room-1, UsualStripHeight))
 	beside := p.firstFreeColumn(y-1) + footerSpacing
 	if strip == room && !p.namesLinksFrom(beside) {
@@ -88,10 +87,26 @@ func (p *Picture) drawBeneathCaption(y int, legend, counts []string) {
 	}
 	footer := min(room-strip, maxFooterHeight)
 	if footer == 0 {
-		p.drawTraffic(beside, y-1)
+		p.drawTraffic(beside, y-1, p.width-1-beside)
 	}
 	p.drawFooter(y, footer, legend, counts)
-	p.drawStrip(p.lifelines, y+footer, strip)
+	p.drawStrip(rect{0, y + footer, p.width, strip})
+}
+
+// drawSpacedStrip draws any lifelines in r, on a screen with gaps. A tall dialog may leave no room for their frame.
+func (p *Picture) drawSpacedStrip(r rect) {
+	switch {
+	case p.stripHeight == 0, r.h < minStripHeight:
+	case r.h < minStripHeight+frameHeight:
+		p.drawStrip(r)
+	default:
+		p.drawFramedStrip(r)
+	}
+}
+
+// hasHeadlines reports whether any scene of the run has a headline. A run without a lock has none.
+func (p *Picture) hasHeadlines() bool {
+	return slices.ContainsFunc(p.run, func(s *scene.Scene) bool { return s.Headline != "" })
 }
 
 // firstFreeColumn returns the column after the last text on line y.
@@ -103,7 +118,7 @@ func (p *Picture) firstFreeColumn(y int) int {
 	return x
 }
 
-// PaneHeight returns the height at which [Draw] has room for a picture of the given size, its headline and one more line.
+// PaneHeight returns the height at which [Pane.Draw] has room for a picture of the given size, its headline and one more line.
 func PaneHeight(w int, size Size) int { return int(size) + usualCaptionHeight(w) + 1 }
 
 func usualCaptionHeight(w int) int {
@@ -155,6 +170,9 @@ func (p *Picture) drawCaption(top, h int) {
 	}
 }
 
+// maxFooterHeight gives the traffic and the legend a line each.
+const maxFooterHeight = 2
+
 // footerSpacing separates the parts of a line beneath the picture.
 const footerSpacing = 3
 
@@ -165,7 +183,7 @@ func (p *Picture) drawFooter(y, h int, legend, counts []string) {
 		return
 	}
 	p.endTarget()
-	end := p.drawTraffic(1, y)
+	end := p.drawTraffic(1, y, p.width-2)
 	if h > 1 {
 		y, end = y+1, 0
 	}

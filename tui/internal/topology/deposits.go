@@ -7,6 +7,7 @@ import (
 	"lockstep/internal/analysis/view"
 	"lockstep/internal/presentation/look"
 	"lockstep/internal/presentation/scene"
+	"lockstep/tui/internal/chrome"
 )
 
 // Deposits is the picture of a game without a lock. Each client is a card with the two steps of its deposit, above the
@@ -15,19 +16,31 @@ type Deposits struct {
 	Scene   *scene.Scene
 	Account *view.Account
 	Damage  *Readout // nil before a win
+	Spacing chrome.Spacing
 }
 
-const minWireHeight, maxWireHeight = 1, 3
+const (
+	cardHeight                     = 4
+	minWireHeight, usualWireHeight = 1, 3
+)
+
+// DepositsHeight returns the height at which [Deposits] has its usual wires and its largest figure, with the spare rows for the wires.
+func DepositsHeight(spacing chrome.Spacing) int {
+	return cardHeight + usualWireHeight + spacing.Arrows + frameHeight + int(LargeText)
+}
 
 // Draw returns h lines of w cells.
 func (s Deposits) Draw(l *look.Look, w, h int) []string {
 	p := newPicture(s.Scene, l, max(0, w), max(0, h))
 	s.drawDeposits(p)
-	if s.Damage != nil {
+	if s.Damage != nil || s.hasLargeBalance() {
 		return SolidText(l, p.Lines())
 	}
 	return p.Lines()
 }
+
+// hasLargeBalance reports whether the balance fills the rows that a win needs, so that they do not add to the gap below the picture.
+func (s Deposits) hasLargeBalance() bool { return s.Spacing.Gap > 0 }
 
 // damageSize returns the size of the figure for a box that should take at most w by h cells. It is never plain.
 func (s Deposits) damageSize(l *look.Look, w, h int) TextSize {
@@ -71,7 +84,7 @@ func (s Deposits) drawReadout(p *Picture, row rect, size TextSize, clients []rec
 }
 
 func (s Deposits) drawDeposits(p *Picture) {
-	const cardHeight, cardWidth, columnWidth = 4, 31, 34
+	const cardWidth, columnWidth = 31, 34
 	room := p.height - cardHeight - minWireHeight
 	fitsFigure := room >= frameHeight+int(SmallText)
 	size := PlainText
@@ -81,11 +94,13 @@ func (s Deposits) drawDeposits(p *Picture) {
 		return
 	case s.Damage != nil:
 		size = s.damageSize(p.canvas.Look, p.width, room)
+	case s.hasLargeBalance():
+		size = LargeText
 	case fitsFigure:
 		size = SmallText
 	}
 	foot := frameHeight + int(size)
-	wire := max(minWireHeight, min(p.height-cardHeight-foot, maxWireHeight))
+	wire := max(minWireHeight, min(p.height-cardHeight-foot, usualWireHeight+s.Spacing.Arrows))
 	top := max(0, p.height-cardHeight-wire-foot) / 2
 	n := len(s.Scene.Clients)
 	row := rect{0, top, p.width, cardHeight}.narrow(n * columnWidth)

@@ -5,6 +5,7 @@ import (
 
 	"lockstep/internal/presentation/look"
 	"lockstep/internal/presentation/scene"
+	"lockstep/tui/internal/chrome"
 )
 
 // A Size is the height of the picture of a lock. Both sizes show the clients in the same columns.
@@ -23,6 +24,9 @@ func SizeFor(rows int) Size {
 	}
 	return Compact
 }
+
+// Spaced returns the height of a picture of this size with its spare rows, including the gap below it.
+func (s Size) Spaced(spacing chrome.Spacing) int { return int(s) + spacing.Arrows + spacing.Gap }
 
 // itemHeight returns the height of a client, which is also the height inside the frame.
 func (s Size) itemHeight() int {
@@ -43,14 +47,17 @@ type Lock struct {
 	Readout *Readout
 
 	Asides []string // alternatives for the right end of the frame's title, the longest first
+
+	Spacing chrome.Spacing
 }
 
 // minWidth is the width below which a picture is blank.
 const minWidth = 16
 
-// Draw returns the picture in lines of w cells.
+// Draw returns the picture in lines of w cells. Their number is that of [Size.Spaced].
 func (k Lock) Draw(l *look.Look, w int, size Size) *Picture {
-	p := newPicture(k.Scene.AsRow(), l, max(0, w), int(size), k.Run...)
+	p := newPicture(k.Scene.AsRow(), l, max(0, w), size.Spaced(k.Spacing), k.Run...)
+	p.spacing = k.Spacing
 	if w >= minWidth {
 		p.drawLock(size, k.Readout, k.Asides)
 	}
@@ -64,6 +71,7 @@ func (p *Picture) drawLock(size Size, readout *Readout, titleNotes []string) (_ 
 		readout = accountReadout(s)
 	}
 	seats := newSeating(s, p.width, size, readout != nil)
+	seats.lengthen(p.spacing)
 	servers := p.serverRows(seats.frame.w, size)
 	hasNote = p.drawTitle(seats.frame, servers, titleNotes)
 	room := seats.inside
@@ -72,9 +80,9 @@ func (p *Picture) drawLock(size Size, readout *Readout, titleNotes []string) (_ 
 
 	if seats.isCrowd() {
 		p.drawEntryList(room)
-		p.drawGrid(rect{0, seats.frame.h, seats.frame.w, int(size) - seats.frame.h})
+		p.drawGrid(rect{0, seats.frame.h, seats.frame.w, size.Spaced(p.spacing) - seats.frame.h})
 	} else {
-		p.drawEntriesAndWires(seats, room)
+		p.drawEntriesAndWires(seats, rect{room.x, room.y, room.w, min(room.h, size.itemHeight())})
 		p.drawClients(seats)
 	}
 	p.endTarget()
@@ -85,7 +93,7 @@ func (p *Picture) drawLock(size Size, readout *Readout, titleNotes []string) (_ 
 	if s.HasOnlyAccount() {
 		frame = dottedBorder
 	}
-	p.behind(func() { p.box(seats.frame, frame, look.Faint, make([]string, seats.frame.h)...) })
+	p.drawFrame(seats.frame, frame)
 	if seats.readout.w > 0 {
 		p.drawReadout(readout, seats.readout)
 	}

@@ -1,7 +1,6 @@
 package topology
 
 import (
-	"slices"
 	"strconv"
 
 	"lockstep/internal/presentation/look"
@@ -73,7 +72,7 @@ func (s *Readout) role() look.Role {
 	return look.Voice
 }
 
-// draw draws the readout in r, which must be as high as a figure of the given size in a box.
+// draw draws the readout in r, which must be at least as high as a figure of the given size in a box.
 func (s *Readout) draw(p *Picture, r rect, size TextSize, role look.Role) {
 	frame, inside := thinBorder, r.w-2
 	if s.Broken {
@@ -84,5 +83,9 @@ func (s *Readout) draw(p *Picture, r rect, size TextSize, role look.Role) {
 		figure = make([]string, size)
 		figure[size/2] = abbreviate(s.Figure, inside)
 	}
-	p.box(r, frame, role, slices.Concat([]string{fit(inside, s.Title)}, figure, []string{fit(inside, s.Captions...)})...)
+	lines := make([]string, r.h)
+	lines[0] = fit(inside, s.Title)
+	copy(lines[(r.h-len(figure)+1)/2:], figure)
+	lines[r.h-1] = fit(inside, s.Captions...)
+	p.box(r, frame, role, lines...)
 }

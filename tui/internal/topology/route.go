@@ -177,12 +177,18 @@ func (g *graph) passesArrowhead(n *net, track int) bool {
 }
 
 // tracks returns the lines of the channel, the best for a track first. The first line is better left to arrowheads, and a
-// track along the frame is the hardest to follow.
+// track along the frame is the hardest to follow. A lengthened wire bends below the frame, as one of the usual length does.
 func (g *graph) tracks() (lines []int) {
-	for y := 1; y < g.channel.h; y++ {
-		if y != g.border {
-			lines = append(lines, y)
-		}
+	var inside, below []int
+	for y := 1; y < g.border; y++ {
+		inside = append(inside, y)
+	}
+	for y := max(1, g.border+1); y < g.channel.h; y++ {
+		below = append(below, y)
+	}
+	lines = slices.Concat(inside, below)
+	if isLengthened := len(below) > 1; isLengthened {
+		lines = slices.Concat(below, inside)
 	}
 	lines = append(lines, 0)
 	if g.border > 0 {

@@ -3,6 +3,7 @@ package topology
 import (
 	"lockstep/internal/presentation/look"
 	"lockstep/internal/presentation/scene"
+	"lockstep/tui/internal/chrome"
 )
 
 const (
@@ -20,6 +21,23 @@ type seating struct {
 	shared        []rect // the columns for shared entries beside a queue
 	columns       []rect // of the clients; nil for a crowd
 	clients       []rect // the clients' boxes or bars, each in the middle of its column
+}
+
+// lengthen adds spare rows to the wires. At most two of their rows lie below the frame, where they are blank while no client
+// has a wire. A crowd has no wires, so its frame takes all of the rows, including the gap below the picture.
+func (s *seating) lengthen(spacing chrome.Spacing) {
+	const maxAddedBelow = 1
+	inside := max(0, spacing.Arrows-maxAddedBelow)
+	if s.isCrowd() {
+		inside = spacing.Arrows + spacing.Gap
+	}
+	s.frame.h += inside
+	s.inside.h += inside
+	s.readout.h = max(s.readout.h, s.frame.h)
+	for i := range s.clients {
+		s.clients[i].y += spacing.Arrows
+		s.columns[i].y += spacing.Arrows
+	}
 }
 
 func newSeating(s *scene.Scene, w int, size Size, hasReadout bool) *seating {

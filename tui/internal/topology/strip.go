@@ -1,12 +1,14 @@
 package topology
 
 import (
+	"cmp"
 	"math"
 	"slices"
 	"strings"
 
 	"lockstep/internal/presentation/lifeline"
 	"lockstep/internal/presentation/look"
+	"lockstep/internal/text/cells"
 	"lockstep/trace"
 )
 
@@ -55,34 +57,44 @@ type stripPen struct {
 	*Picture
 	strip       *lifeline.Strip
 	left, right int // the first and last column of the axis
+	end         int // the column after the statuses
 }
 
-// drawStrip draws the lifelines in h lines from line top. It omits the axis before it omits the second lifeline, unless
-// the picture must keep the axis.
-func (p *Picture) drawStrip(source stripSource, top, h int) {
+// drawFramedStrip draws the lifelines in a frame that fills r.
+func (p *Picture) drawFramedStrip(r rect) {
+	p.drawStrip(rect{r.x + 1, r.y + 1, r.w - 2, r.h - frameHeight})
+	p.text(r.x+1, r.y, " "+msg.T("lifelines")+" ", look.Title)
+	p.drawFrame(r, thinBorder)
+}
+
+// drawStrip draws the lifelines in r. It omits the axis before it omits the second lifeline, unless the picture must keep
+// the axis.
+func (p *Picture) drawStrip(r rect) {
+	start, end := r.x+1, r.x+r.w-1
+	top, h := r.y, r.h
 	rows := h - 1
 	if !p.keepsAxis {
 		rows = max(rows, min(h, minStripHeight))
 	}
-	s := source(rows)
+	s := p.lifelines(rows)
 	p.endTarget()
 	if len(s.Rows) == 0 {
-		note := look.Wrap(s.Note, p.width-2)
-		for y, line := range note[:min(len(note), h)] {
-			p.text(1, top+y, line, look.Faint)
+		note := cells.WrapWithin(cmp.Or(s.Note, msg.T("lifelines.none")), end-start, h, "…")
+		for y, line := range note {
+			p.text(start, top+y, line, look.Faint)
 		}
 		return
 	}
 	names := 0 // the widths of the columns beside the lines
 	statuses := statusWidth
 	for _, row := range s.Rows {
-		names = max(names, min(look.Width(row.Name), p.width/nameShare))
+		names = max(names, min(look.Width(row.Name), r.w/nameShare))
 		statuses = max(statuses, look.Width(row.Status))
 	}
-	pen := stripPen{Picture: p, strip: s, left: 1 + names + 1, right: p.width - 1 - statuses - 2}
+	pen := stripPen{Picture: p, strip: s, left: start + names + 1, right: end - statuses - 2, end: end}
 	p.canvas.Strict = false // marks and labels lie over the lines
 	for y, row := range s.Rows {
-		p.text(1, top+y, abbreviate(row.Name, names), look.Normal)
+		p.text(start, top+y, abbreviate(row.Name, names), look.Normal)
 		pen.drawRow(row, top+y)
 	}
 	p.canvas.Strict = true
@@ -181,7 +193,7 @@ func (p stripPen) nameCheck(wait lifeline.Span, marked []int, y int) {
 func (p stripPen) drawAxis(y int) {
 	const minDivisionWidth = 7
 	legend := markStrokes[lifeline.KeepAlive].sign + " " + p.strip.Legend
-	legendStart := min(p.right+2, p.width-1-look.Width(legend))
+	legendStart := min(p.right+2, p.end-look.Width(legend))
 	p.text(legendStart, y, legend, look.Faint)
 	free := p.left
 	for _, d := range p.strip.Axis((p.right - p.left) / minDivisionWidth) {

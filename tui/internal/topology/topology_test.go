@@ -37,7 +37,8 @@ func scenesOf(rec *scenarios.Recording) (all []*scene.Scene) {
 // draw renders s, and fails if a cell is drawn twice or lies outside the picture, if a box is broken, or if two labels touch.
 func draw(t *testing.T, s *scene.Scene, l *look.Look, w, h int, run ...*scene.Scene) (*Picture, string) {
 	t.Helper()
-	p := Draw(s, l, w, h, nil, run...)
+	p := newPicture(s, l, w, h, run...)
+	p.drawScene()
 	text := strings.Join(p.Lines(), "\n")
 	if p.canvas.Skipped > 0 || strings.Contains(text, uitest.TruncationMark) {
 		t.Fatalf("%d cells overlap or are clipped at %dx%d:\n%s", p.canvas.Skipped, w, h, text)
@@ -204,7 +205,7 @@ func TestTree(t *testing.T) {
 		}
 	}
 	_, text := draw(t, s, uitest.TruncationLook(), 78, 11)
-	want := regexp.MustCompile(`lock +persistent  ◁┄ children watched by c2 *\n.*├ lock-0000000000 +ephemeral ━ c1 *\n.*╰ lock-0000000001 +ephemeral ━ c2`)
+	want := regexp.MustCompile(`lock +persistent  ◁┄ children watched by c2 *│\n.*├ lock-0000000000 +ephemeral ━ c1 *│\n.*╰ lock-0000000001 +ephemeral ━ c2`)
 	if !want.MatchString(text) || !strings.Contains(text, " more") {
 		t.Errorf("the tree does not match %s, or does not count the omitted znodes:\n%s", want, text)
 	}

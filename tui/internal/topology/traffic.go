@@ -10,9 +10,9 @@ import (
 )
 
 // drawTraffic draws the faulty links, the writes, the lost messages, the note on omitted details, and the messages in
-// flight from column x of line y. It returns the column after them, or 0 if there are none.
-func (p *Picture) drawTraffic(x, y int) (end int) {
-	s := p.scene
+// flight in w cells from column x of line y. It returns the column after them, or 0 if there are none.
+func (p *Picture) drawTraffic(x, y, w int) (end int) {
+	s, limit := p.scene, x+w
 	add := func(text string, role look.Role) {
 		if text == "" {
 			return
@@ -23,7 +23,7 @@ func (p *Picture) drawTraffic(x, y int) (end int) {
 	}
 	if len(s.Links) > 0 {
 		links := p.links()
-		text := fit(p.width-1-x, links.format(true), links.format(false), msg.N("links", len(s.Links)))
+		text := fit(limit-x, links.format(true), links.format(false), msg.N("links", len(s.Links)))
 		add(text, look.Bad)
 	}
 	if len(s.Writes) > 0 {
@@ -31,15 +31,15 @@ func (p *Picture) drawTraffic(x, y int) (end int) {
 		if slices.ContainsFunc(s.Writes, func(m scene.Message) bool { return m.Rejected }) {
 			role = look.Bad
 		}
-		add(fit(p.width-1-x, p.writeForms()...), role)
+		add(fit(limit-x, p.writeForms()...), role)
 	}
 	if len(s.Lost) > 0 {
 		long, short := p.messageRoutes(s.Lost, "┄╳")
-		add(fit(p.width-1-x, long.format(true), short.format(true), short.format(false)), look.Bad)
+		add(fit(limit-x, long.format(true), short.format(true), short.format(false)), look.Bad)
 	}
-	add(fit(p.width-1-x, s.Omission...), look.Faint)
+	add(fit(limit-x, s.Omission...), look.Faint)
 	if len(s.Messages) > 0 {
-		add(fit(p.width-1-x, p.flightForms()...), look.Note)
+		add(fit(limit-x, p.flightForms()...), look.Note)
 	}
 	return end
 }

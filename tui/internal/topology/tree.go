@@ -2,49 +2,81 @@ package topology
 
 import (
 	"cmp"
-	"slices"
 	"strings"
 
 	"lockstep/internal/presentation/look"
 	"lockstep/internal/presentation/scene"
-	"lockstep/trace"
 )
 
-// drawOutline fills the picture with a scene that is a tree: the headline, the servers and the counts, the znodes and the
-// clients, and the traffic or the legend.
-func (p *Picture) drawOutline() {
-	const minTreeHeight, roomyHeight = 5, 22
-	top := p.captionHeight(max(1, p.height-minTreeHeight-1))
-	p.drawCaption(0, top)
-	if p.height-top > 2 {
-		p.drawTitle(rect{-1, top, p.width + 2, 1}, p.serverRows(p.width, Compact), p.counts())
-		top++
-	}
-	footer := 0
-	if p.height >= roomyHeight {
-		footer = 2
-	} else if p.height-top > minTreeHeight+1 {
-		footer = 1
-	}
-	if figure := (rect{0, top, p.width, p.height - top - footer}); figure.h > 0 {
-		p.drawTree(figure)
-	}
-	p.drawFooter(p.height-footer, footer, []string{p.treeLegend()}, nil)
+// A Tree is the picture of a shell session whose znodes are not a lock. It has the parts of a [Lock], without the wires:
+//
+//	╭ ZooKeeper ───────────────────────────────────╮
+//	│ /                                            │
+//	│ ╰ app  ephemeral ━ c1  ◁┄ watched by c2      │
+//	╰────────────────────────── ━ owner  ◁┄ watch ─╯
+//	 ╭────────────╮  ╭────────────╮
+//	 │    · c1    │  │    · c2    │
+//	 ╰────────────╯  ╰────────────╯
+type Tree struct {
+	Scene       *scene.Scene
+	CountsCalls bool // the title has the numbers of requests and notifications
 }
 
-// drawTree draws the znodes as an outline, with one line for each, above a list of the clients.
-func (p *Picture) drawTree(r rect) {
+// TreeHeight returns the height at which a [Tree] has room for the given number of znodes, and for boxes below them.
+func TreeHeight(znodes int) int { return frameHeight + znodes + clientBoxesHeight }
+
+// Draw returns h lines of w cells.
+func (t Tree) Draw(l *look.Look, w, h int) []string {
+	p := newPicture(t.Scene, l, max(0, w), max(0, h))
+	if w < minWidth || h < minTreeHeight {
+		return p.Lines()
+	}
+	var counts []string
+	if t.CountsCalls {
+		counts = p.counts()
+	}
+	const fewestZnodes = 3 // that are worth the lines of the boxes
+	clients := p.placeClients(h, h >= TreeHeight(fewestZnodes))
+	frame := rect{0, 0, w, clients.y}
+	room := frame.interior()
+	if room.h > 1 && p.drawTraffic(room.x, room.y+room.h-1, room.w) > 0 {
+		room.h--
+	}
+	if legend := fit(w-padding-2, p.treeLegend()); legend != "" && len(t.Scene.Edges) > 0 {
+		p.text(w-padding-look.Width(legend), frame.h-1, " "+legend+" ", look.Faint)
+	}
+	p.drawTree(frame, room, clients, counts)
+	return p.Lines()
+}
+
+// minTreeHeight holds a frame with one znode, and a line of clients.
+const minTreeHeight = frameHeight + 2
+
+// interior returns the part of a frame that lies within its borders and the spaces beside them.
+func (r rect) interior() rect {
+	return rect{r.x + padding/2, r.y + 1, r.w - padding, r.h - frameHeight}
+}
+
+// drawTree draws a frame with the znodes in room, and the clients below it. It reports whether one of titleNotes fits.
+func (p *Picture) drawTree(frame, room rect, clients clientArea, titleNotes []string) (hasNote bool) {
+	hasNote = p.drawTitle(frame, p.serverRows(frame.w, Compact), titleNotes)
+	p.drawRows(room)
+	p.drawFrame(frame, thinBorder)
+	p.drawClientArea(clients) // now without the countdowns that the rows show
+	return hasNote
+}
+
+// drawRows draws the znodes as an outline, with one line for each.
+func (p *Picture) drawRows(r rect) {
 	s := p.scene
-	r.x, r.w = r.x+1, r.w-2
-	room := r.h - min(len(p.clientLines(r.w)), (r.h+1)/3)
-	p.canvas.Tag = nil
+	p.endTarget()
 	skipped := 0
-	if len(s.Entries) > room && hasPlainRoot(s) {
+	if len(s.Entries) > r.h && hasPlainRoot(s) {
 		skipped = 1
 	}
-	rows := s.Outline(room + skipped)
-	if len(rows) < len(s.Entries) && room > 1 {
-		rows = s.Outline(room + skipped - 1)
+	rows := s.Outline(r.h + skipped)
+	if len(rows) < len(s.Entries) && r.h > 1 {
+		rows = s.Outline(r.h + skipped - 1)
 		p.text(r.x, r.y+len(rows)-skipped, fit(r.w, msg.N("more", len(s.Entries)-len(rows))), look.Faint)
 	}
 	guides, nameWidth := treeGuides(rows, r.w/3)[skipped:], 0
@@ -59,20 +91,6 @@ func (p *Picture) drawTree(r rect) {
 		p.text(r.x+indent, r.y+i, abbreviate(row.Name, nameWidth-indent), entryRole(e))
 		p.drawRowDetails(rect{r.x + nameWidth + 2, r.y + i, r.w - nameWidth - 2, 1}, e, row)
 	}
-	clientLines := p.clientLines(r.w) // now without the countdowns that the rows show
-	clientLines = p.limitClients(clientLines, r.w, r.h-room)
-	for y, line := range clientLines {
-		x := r.x
-		for _, item := range line {
-			p.endTarget()
-			if item.target.Node != trace.NoNode {
-				item.role = p.beginTarget(item.target, item.role)
-			}
-			p.text(x, r.y+room+y, item.text, item.role)
-			x += look.Width(item.text) + clientSpacing
-		}
-	}
-	p.endTarget()
 }
 
 // hasPlainRoot reports whether the first row of a recipe's tree has only a name, so that a low picture can omit it.
@@ -84,28 +102,7 @@ func hasPlainRoot(s *scene.Scene) bool {
 	return root.Watchers == "" && s.Entries[root.Entry].Label == ""
 }
 
-// limitClients returns at most h of the lines. The last one then ends with the number of clients that are left out.
-func (p *Picture) limitClients(lines [][]clientItem, w, h int) [][]clientItem {
-	if len(lines) <= h || h == 0 {
-		return lines[:min(len(lines), h)]
-	}
-	omitted := len(slices.Concat(lines[h-1:]...))
-	var last []clientItem
-	for _, item := range lines[h-1] {
-		rest := w - look.Width(item.text) - clientSpacing
-		if last != nil && rest < look.Width(msg.N("more", omitted-1)) {
-			break
-		}
-		last = append(last, item)
-		w = rest
-		omitted--
-	}
-	count := clientItem{fit(w, msg.N("more", omitted)), look.Faint, Target{Node: trace.NoNode}}
-	return append(lines[:h-1], append(last, count))
-}
-
 const (
-	clientSpacing  = 3  // cells between the clients below a tree
 	watchersColumn = 20 // where the watchers start within the details, if there is room to align them
 	detailsWidth   = 42 // cells that a long name leaves for the details of its row
 )
@@ -162,33 +159,4 @@ func treeGuides(rows []scene.Row, w int) []string {
 		}
 	}
 	return guides
-}
-
-// A clientItem is the text that stands for a client below a tree.
-type clientItem struct {
-	text   string
-	role   look.Role
-	target Target
-}
-
-// clientLines breaks the list of clients into lines of w cells.
-func (p *Picture) clientLines(w int) [][]clientItem {
-	var lines [][]clientItem
-	used := w
-	for i := range p.scene.Clients {
-		c := p.client(i)
-		symbol := clientSymbol(c)
-		name := symbol.sign + " " + c.Name
-		if p.scene.IsRecipeTree() {
-			name = join("@", name, c.Server)
-		}
-		text := strings.TrimSpace(fit(w, join(" ", name, clientLabel(c, w), c.Token, fit(w/2, faultNotes(c)...)),
-			join(" ", name, clientLabel(c, w), c.Token), abbreviate(name, w)))
-		if used+look.Width(text) > w || lines == nil {
-			lines, used = append(lines, nil), 0
-		}
-		lines[len(lines)-1] = append(lines[len(lines)-1], clientItem{text, symbol.role, Target{Node: c.Node}})
-		used += look.Width(text) + clientSpacing
-	}
-	return lines
 }

@@ -3,8 +3,7 @@ goal: Make a znode with two children, and read a child's data from a second sess
 tags: [zkCli, znode, create, ls, get]
 text: >-
   ZooKeeper stores small values in a tree of znodes, much like files in folders. create PATH DATA adds a znode, and the data
-  is optional. ls PATH lists a znode's children, and get PATH reads its data. Try ls / or create /app. For now, ignore
-  the picture's kinds and versions.
+  is optional. ls PATH lists a znode's children, and get PATH reads its data. Try ls / or create /app.
 steps:
   - say: Create a znode such as /app, and two children under it.
     name: child

@@ -3,18 +3,53 @@ package shell
 import (
 	"fmt"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 	"testing"
 
 	"lockstep/internal/course"
+	"lockstep/internal/course/catalog"
 	"lockstep/internal/i18n"
+	"lockstep/internal/presentation/look"
+	"lockstep/internal/repotest/tier"
 	"lockstep/internal/repotest/uitest"
+	"lockstep/internal/text/cells"
 )
 
+// showsInstructions reports whether the whole text of the task is on the screen. Its frame may be at the right of the tree.
 func (d *driver) showsInstructions() bool {
-	squeeze := func(text string) string { return strings.Join(strings.Fields(text), "") }
-	return strings.Contains(squeeze(uitest.Plain(d.View())), squeeze(d.taskText()))
+	lines := strings.Split(uitest.Plain(d.View()), "\n")
+	if left, _, isBeside := strings.Cut(lines[1], "╮╭"); isBeside {
+		for i := range lines {
+			lines[i] = cells.TruncateLeft(lines[i], look.Width(left)+1)
+		}
+	}
+	squeeze := strings.NewReplacer(" ", "", "│", "").Replace
+	return strings.Contains(squeeze(strings.Join(lines, "")), squeeze(d.taskText()))
+}
+
+// The frames of the task and of the console keep their lines in every step of a window that has the room.
+func TestTaskHasAFrameThatStaysInPlace(t *testing.T) {
+	for _, name := range catalog.TaskNames() {
+		d := open(t, name)
+		d.SetSize(tier.LargeWindow[0], tier.LargeWindow[1])
+		frames := func() (lines []int) {
+			for y, line := range strings.Split(uitest.Plain(d.View()), "\n") {
+				if strings.HasPrefix(line, "╭ ") {
+					lines = append(lines, y)
+				}
+			}
+			return lines
+		}
+		first := frames()
+		for _, line := range d.task.Solution {
+			d.paste(line+"\n").expect("╭ ZooKeeper", "╭ task", "│ "+d.task.Goal, "╭ shell")
+			if now := frames(); len(now) != 3 || !slices.Equal(now, first) || !d.showsInstructions() {
+				t.Fatalf("%s: the frames were at %v and are at %v:\n%s", name, first, now, uitest.Plain(d.View()))
+			}
+		}
+	}
 }
 
 func TestOutputLeavesTheInstructionsInView(t *testing.T) {
