@@ -17,7 +17,7 @@ func (v *View) RenderFolded(l *look.Look, w, h int, text Text) []string {
 	if v.showsCode(h) {
 		left = v.codeAndLog(l, chrome.LeftWidth(w), h)
 	} else {
-		left = v.drawPicture(l, chrome.LeftWidth(w), topology.SizeFor(h))
+		left = v.drawPicture(l, chrome.LeftWidth(w), topology.SizeFor(h), chrome.Spacing{})
 		if spare := room - len(right); spare > border {
 			right = slices.Concat(right, v.logAndLine(l, chrome.RightWidth(w), spare))
 		}

@@ -5,6 +5,7 @@ import (
 
 	"lockstep/internal/presentation/look"
 	"lockstep/internal/text/keys"
+	"lockstep/tui/internal/chrome"
 	"lockstep/tui/internal/keybar"
 	"lockstep/tui/internal/topology"
 )
@@ -57,12 +58,26 @@ func (v *View) pictureSize(h int, text Text) topology.Size {
 	return 0
 }
 
+// spacing divides those of the h lines beneath the picture that neither the verdict, the whole code nor the usual log needs.
+func (v *View) spacing(h int, text Text) chrome.Spacing {
+	const gaps = 2 // above and below the verdict
+	const usualLogRows = 8
+	run := v.Run
+	if v.isReplay() { // all pictures of a series have the same size
+		run = v.series[0]
+	}
+	verdict := max(len(text.Verdict), text.MaxVerdictHeight)
+	return chrome.Spread(h-verdict-len(run.Code(run.Opening))-usualLogRows-stackedBorders, gaps)
+}
+
 // Render returns h lines of w cells: the picture, the verdict, the code, the log and the hint. If there is no room for
 // both the picture and the code, T switches between them.
 func (v *View) Render(l *look.Look, w, h int, text Text) []string {
 	var top []string
 	if size := v.pictureSize(h, text); size > 0 {
-		top = v.drawPicture(l, w, size)
+		spacing := v.spacing(h-int(size), text)
+		top = v.drawPicture(l, w, size, spacing)
+		text.Verdict = slices.Concat(text.Verdict, spacing.Blank(l, w))
 	}
 	drawRun, minRunHeight := v.logAndLine, minLogHeight
 	if v.showsCode(h) {

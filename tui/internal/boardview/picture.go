@@ -4,6 +4,7 @@ import (
 	"lockstep/internal/course/board"
 	"lockstep/internal/presentation/look"
 	"lockstep/internal/presentation/scene"
+	"lockstep/tui/internal/chrome"
 	"lockstep/tui/internal/topology"
 )
 
@@ -45,13 +46,13 @@ func newPicture(run *board.Run, series []*board.Run) *picture {
 }
 
 // drawPicture renders the picture after the selected move.
-func (v *View) drawPicture(l *look.Look, w int, size topology.Size) []string {
+func (v *View) drawPicture(l *look.Look, w int, size topology.Size, spacing chrome.Spacing) []string {
 	if v.picture == nil {
 		v.picture = newPicture(v.Run, v.series)
 	}
 	p, cursor := v.picture, v.Run.Trace.Cursor()
 	cursor.Seek(v.Entry().To)
-	lock := topology.Lock{Scene: p.lineup.Arrange(p.layout.At(cursor, v.Entry().From)), Run: p.scenes}
+	lock := topology.Lock{Scene: p.lineup.Arrange(p.layout.At(cursor, v.Entry().From)), Run: p.scenes, Spacing: spacing}
 	if p.hasAccount && lock.Scene.Account == nil { // the clients would otherwise spread into the account's columns
 		holders := len(v.Run.Holders(v.Move))
 		lock.Readout = topology.Holders(holders)

@@ -20,11 +20,13 @@ func TestBoardHasASteadyPicture(t *testing.T) {
 		d.press("home")
 		for range d.m.visibleVerdict().Board.Log {
 			steady.Check(t, d.expect(below).screen())
+			teatest.CheckLayout(t, d.screen())
 			d.press("right")
 		}
 		steady.Check(t, d.press("h").screen())
 	}
 	stepThrough(pictureWindow{80, 30, 6}, "╭ the code")
+	stepThrough(pictureWindow{200, 60, 0}, "\n\n╭ the code") // with spare rows
 	stepThrough(pictureWindow{120, 36, 10}, "╭ the code")
 	d.press("T").expectAbsent("╭ ZooKeeper").press("T")
 

@@ -74,6 +74,7 @@ func (m *Model) taskAndConsole(w, h int) []string {
 	h += sharedBorder
 	room := h - m.neededConsoleHeight()
 	f.hasText = m.taskHeight(f) <= room
+	f.isBare = m.taskHeight(f) > h-minConsoleHeight
 	height := m.steadyTaskHeight(f)
 	if height > room || !f.hasText {
 		height = min(m.taskHeight(f), h-minConsoleHeight)
@@ -88,6 +89,7 @@ func (m *Model) treeBesideTask(treeHeight, h int) []string {
 	top := min(max(treeHeight, m.steadyTaskHeight(f)), h-usualConsoleHeight)
 	top = min(top, max(topology.TreeHeight(m.treeSize), h-m.neededConsoleHeight())) // as for an answer to help
 	f.hasText = m.taskHeight(f) <= top
+	top = max(top, min(m.taskHeight(f), h-minConsoleHeight))
 	return append(look.Beside(m.drawTree(w, top), m.drawTask(f, top)), m.console(m.outputBeside(f), m.w, h-top)...)
 }
 

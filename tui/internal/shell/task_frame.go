@@ -20,6 +20,7 @@ type taskFrame struct {
 	w       int
 	isTight bool // it has no blank line, and its title is the goal if that fits
 	hasText bool // otherwise the text is the start of the output
+	isBare  bool // its title is the goal even if that has to be shortened
 }
 
 // taskText returns the text that explains the task's commands, or "".
@@ -37,9 +38,12 @@ func (m *Model) taskContents(f taskFrame, progress scenarios.TaskProgress) (titl
 		return m.look.FitAll(lines, f.w-frame, min(len(lines), max(3, m.h/maxShare)))
 	}
 	title, goal := messages.T("task"), m.look.Transliterate(i18n.Text(m.task.Goal))
-	if f.isTight && look.Width(goal) <= f.w-inset {
+	switch {
+	case f.isTight && look.Width(goal) <= f.w-inset:
 		title = goal
-	} else {
+	case f.isBare:
+		title = m.look.Cut(goal, f.w-inset) // the command goal prints all of it
+	default:
 		lines = limit(look.Indent(m.look.Wrap(look.Title, goal, chrome.ProseWidth(f.w-inset))))
 	}
 	if summary := m.task.Summary(progress); progress.Solved {

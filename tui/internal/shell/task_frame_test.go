@@ -71,6 +71,15 @@ func TestOutputLeavesTheInstructionsInView(t *testing.T) {
 	}
 }
 
+func TestSmallestWindowShowsTheWholeStep(t *testing.T) {
+	for _, task := range []string{"tree", "lock"} {
+		d := open(t, task).paste("create -e /lock\n")
+		d.SetSize(minWidth, minHeight)
+		words := strings.Fields(d.task.Summary(d.progress))
+		d.expect("▸ Step", words[len(words)-1])
+	}
+}
+
 func TestStatFitsBelowTheInstructions(t *testing.T) {
 	open(t, "ephemeral").paste("create -e /worker\nstat /worker\n").expect("The option -e", "cZxid = ", "ephemeralOwner = ", "numChildren = 0")
 }
