@@ -11,6 +11,7 @@ import (
 
 func (d *driver) cursor() *tea.Cursor { return d.App.View().Cursor }
 
+// A text field draws no cursor of its own, and places the terminal's.
 func TestCaretFollowsTypedText(t *testing.T) {
 	for _, c := range []struct{ item, keys string }{
 		{"fix.crash-persistent", ""}, {"type.tree", ""}, {"watch.herd", "/"}, {"watch.herd", "q l /"}, {"watch.herd", "q l e"},
@@ -18,7 +19,10 @@ func TestCaretFollowsTypedText(t *testing.T) {
 	} {
 		d := openItem(t, c.item)
 		d.pressEach(c.keys + " 锁a锁 left")
-		before, _, _ := strings.Cut(d.screen(), "锁a")
+		before, _, isWhole := strings.Cut(d.screen(), "锁a锁")
+		if !isWhole {
+			t.Errorf("a drawn cursor splits the word:\n%s", d.screen())
+		}
 		lines := strings.Split(before+"锁a", "\n")
 		want := tea.Position{X: cells.Width(lines[len(lines)-1]), Y: len(lines) - 1}
 		if got := d.cursor(); got == nil || got.Position != want {

@@ -211,7 +211,7 @@ func TestEveryKeyInEveryLineField(t *testing.T) {
 			}
 		}
 	}
-	openItem(t, "type.tree").expectAfter("> b│ ", "ba", "left", "alt+d")
+	openItem(t, "type.tree").expectAfter("> b  ", "ba", "left", "alt+d")
 }
 
 func TestDigitThenEnterShowsTheStepThatAnswers(t *testing.T) {

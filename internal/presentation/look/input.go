@@ -5,16 +5,21 @@ import (
 	"lockstep/internal/text/termtext"
 )
 
-// Input draws the part of a text field around its cursor, in at most w cells. The cursor is before rune number at. It
-// is drawn as a bar, so that it is visible without colors.
-func (l *Look) Input(value string, at, w int) string {
-	text, from := []rune(value), at
-	for from > 0 && Width(string(text[from-1:at])) < w {
+// Input draws the part of a text field around its cursor, in at most w cells. It only marks the place between the two texts,
+// because the terminal draws the cursor there.
+func (l *Look) Input(before, after string, w int) string {
+	if after == "" {
+		after = " " // the cursor needs a cell
+	}
+	text := []rune(before)
+	from := len(text)
+	for from > 0 && Width(string(text[from-1:])) < w {
 		from--
 	}
-	cursor := l.Paint(Focus, l.Signs.Vertical)
+	visible := string(text[from:])
+	after = cells.Truncate(after, w-Width(visible), "")
 	if l.MarksClicks { // the app reads the marks
-		cursor = termtext.Caret + cursor
+		visible += termtext.Caret
 	}
-	return cells.Truncate(string(text[from:at])+cursor+string(text[at:]), w, "")
+	return visible + after
 }

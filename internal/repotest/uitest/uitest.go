@@ -11,6 +11,7 @@ import (
 	"github.com/charmbracelet/x/ansi"
 
 	"lockstep/internal/repotest/teatest"
+	"lockstep/internal/text/termtext"
 	"lockstep/scenarios"
 )
 
@@ -61,6 +62,11 @@ func Plain(screen string) string {
 	return strings.Join(lines, "\n")
 }
 
+// WithCursor is like [Plain], but draws "│" where the terminal shows its cursor. The screen must mark its clicks.
+func WithCursor(screen string) string {
+	return Plain(strings.ReplaceAll(screen, termtext.Caret, "│"))
+}
+
 // CheckSize fails the test unless the screen has exactly h lines of w cells each. It does not measure with the code
 // that draws screens.
 func CheckSize(t interface {
@@ -68,7 +74,7 @@ func CheckSize(t interface {
 	Fatalf(string, ...any)
 }, screen string, w, h int) {
 	t.Helper()
-	lines := strings.Split(screen, "\n")
+	lines := strings.Split(termtext.WithoutMarks(screen), "\n")
 	if h == 0 && screen == "" {
 		return
 	}

@@ -29,6 +29,7 @@ func newBrowser(t interface{ Fatal(...any) }, opts Options, w, h int) *Model {
 	if err != nil {
 		t.Fatal(err)
 	}
+	m.look.MarksClicks = true
 	m.SetSize(w, h)
 	return m
 }
@@ -44,7 +45,7 @@ func newDriver(t *testing.T, w, h int) *driver {
 	return &driver{t, newBrowser(t, Options{}, w, h), nil}
 }
 
-func (d *driver) screen() string { return uitest.Plain(d.View()) }
+func (d *driver) screen() string { return uitest.WithCursor(d.View()) }
 
 // press sends a key and checks that the screen contains each wanted string. A string with the prefix "-" must be absent
 // instead.

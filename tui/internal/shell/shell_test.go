@@ -37,6 +37,7 @@ func open(t testing.TB, name string) *driver {
 		t.Fatal(err)
 	}
 	d := &driver{TB: t, Model: New(t.Context(), session, nil, uitest.TruncationLook())}
+	d.look.MarksClicks = true
 	t.Cleanup(d.Close)
 	d.SetSize(80, 24)
 	return d
@@ -76,7 +77,7 @@ func (d *driver) expect(texts ...string) *driver {
 	uitest.CheckSize(d, d.View(), d.w, d.h)
 	for _, text := range texts {
 		text, absent := strings.CutPrefix(text, "-")
-		if screen := uitest.Plain(d.View()); strings.Contains(screen, text) == absent {
+		if screen := uitest.WithCursor(d.View()); strings.Contains(screen, text) == absent {
 			d.Fatalf("want %q present = %t:\n%s", text, !absent, screen)
 		}
 	}

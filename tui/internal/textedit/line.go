@@ -51,5 +51,6 @@ func (l *Line) Insert(text string) bool {
 
 // View draws the text around the cursor in at most w cells.
 func (l *Line) View(style *look.Look, w int) string {
-	return style.Input(mistake.Visible(l.text), utf8.RuneCountInString(l.text[:l.cursor]), w)
+	before, after := l.Split()
+	return style.Input(mistake.Visible(before), mistake.Visible(after), w)
 }
