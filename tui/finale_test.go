@@ -160,7 +160,7 @@ func TestFinaleStartsAgainAfterAnEdit(t *testing.T) {
 	d := startFinale(t, emptyLock)
 	d.press("enter")
 	d.expectAfter("your lock: mine.star", "b", "e")
-	d.expectAfter("Outdated", "(", "ctrl+s", "ctrl+c")
+	d.expectAfter("Outdated", "(", "ctrl+s", "esc", "esc")
 	for i := 0; i < 3 && !isActive[*finale.Model](d.App); i++ {
 		d.press("q")
 	}

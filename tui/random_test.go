@@ -31,7 +31,6 @@ import (
 	"lockstep/internal/repotest/uitest"
 	"lockstep/internal/text/keys"
 	"lockstep/tui/internal/coursemap"
-	"lockstep/tui/internal/player"
 )
 
 var (
@@ -291,11 +290,8 @@ func (s *session) play(in input) {
 
 func (s *session) isSmall() bool { return s.app.w < fullWidth || s.app.h < fullHeight }
 
-// isEditing reports whether keys reach the editor. It can be wrong only while a job is pending.
-func (s *session) isEditing() bool {
-	p, ok := s.app.top().(*player.Model)
-	return ok && p.Busy()
-}
+// isEditing reports whether keys reach the editor.
+func (s *session) isEditing() bool { return offersUndo(s.app.top()) }
 
 func (s *session) keyBar() string { return s.frame[strings.LastIndex(s.frame, "\n")+1:] }
 

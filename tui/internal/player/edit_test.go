@@ -85,7 +85,7 @@ func (d *driver) typeText(text string) *driver {
 // Closing the editor asks before discarding changes, and does not write them.
 func TestCloseEditorConfirmsDiscard(t *testing.T) {
 	d, copies := openEditable(t, "queue")
-	d.press("E", "esc", "esc").expectAbsent("ctrl+s").press("E", "x", "ctrl+c").expect("Discard your changes?")
+	d.press("E", "esc", "esc").expectAbsent("ctrl+s").press("E", "x", "esc", "esc").expect("Discard your changes?")
 	d.press("n").expect(`  1 x"""A queue`).press("esc", "esc", "y").expectAbsent("ctrl+s", "x\"\"\"")
 	if files, _ := os.ReadDir(copies); len(files) > 0 {
 		t.Errorf("%v remain without a saved edit", files)

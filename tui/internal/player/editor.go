@@ -131,7 +131,7 @@ func (e *editor) handleKey(from host, k tea.KeyPressMsg) request {
 	action := keys.Editor.ActionOf(k.String())
 	if wb.isTooSmall { // the user would not see the menu, or what a key deletes or saves
 		e.menu.Close()
-		if action == keys.Menu || action == keys.Back {
+		if action == keys.Menu {
 			return e.leave(wb)
 		}
 		return nil

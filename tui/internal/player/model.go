@@ -175,15 +175,14 @@ func (m *Model) AtEnd() bool {
 // Fresh reports whether the user has visited only one step of the current branch.
 func (m *Model) Fresh() bool { return m.currentBranch().numVisited < 2 }
 
-// Busy reports whether a job or the built-in editor is active, in which case Ctrl-C cancels the job or closes the
-// editor instead of quitting.
+// Busy reports whether a job is running, in which case Ctrl-C cancels it instead of quitting.
 func (m *Model) Busy() bool {
-	switch m.overlay.(type) {
-	case *job, *editor:
-		return true
-	}
-	return false
+	_, isRunning := m.overlay.(*job)
+	return isRunning
 }
+
+// OffersUndo reports whether Ctrl-Z undoes an edit instead of suspending the program.
+func (m *Model) OffersUndo() bool { return m.isEditing() }
 
 // Update handles a message.
 func (m *Model) Update(msg tea.Msg) tea.Cmd {
