@@ -132,7 +132,14 @@ func TestHelpStartsWithTheTwelveKeys(t *testing.T) {
 	tier.Slow(t)
 	want := []string{"Twelve keys", "← →", "↑ ↓", "enter", "esc", "1-9", "f", "s", "h", "?", "q"}
 	onEveryScreen(t, func(d *driver) {
+		isTyped := d.cursor() != nil || isActive[*shellScreen](d.App) || offersUndo(d.top())
 		d.press("f1")
+		if isTyped {
+			if strings.Contains(d.screen(), want[0]) {
+				d.Errorf("the help lists keys that are text:\n%s", d.screen())
+			}
+			return
+		}
 		lines := strings.Split(d.screen(), "\n")
 		top := slices.IndexFunc(lines, func(line string) bool { return strings.Contains(line, "╭ help") })
 		for i, start := range want {

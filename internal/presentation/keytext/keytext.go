@@ -88,13 +88,14 @@ func (r Row) IsCore() bool { return keys.IsCore(r.Actions[0], r.Keys[0]) }
 func CoreRows() []Row { return describe(nil, rowsOf(keys.Core)) }
 
 // Rows describes what a screen adds to the twelve keys: its other keys, and the core keys for which it has words of its own.
-// It omits those of [keys.Everywhere].
+// It omits those of [keys.Everywhere]. The help of a typed screen lacks the twelve keys, so the rows include those that it binds.
 func Rows(s *keys.Screen) []Row {
 	isCommon := func(r Row) bool {
 		a := r.Actions[0]
 		_, hasOwnWords := variantOf(s, string(a))
 		isEverywhere := s != keys.Everywhere && keys.Everywhere.Key(a) == r.Keys[0]
-		return (r.IsCore() || isEverywhere) && !hasOwnWords
+		isAmongTwelve := r.IsCore() && !s.IsTyped
+		return (isAmongTwelve || isEverywhere) && !hasOwnWords
 	}
 	return describe(s, slices.DeleteFunc(rowsOf(s.All()), isCommon))
 }

@@ -92,7 +92,7 @@ func (s *Sheet) handleKey(name string, screen *keys.Screen) bool {
 }
 
 // Over returns the lines of a screen that is w cells wide, with the sheet over them if it is open. The sheet starts with the
-// twelve keys. notes renders what follows them, in lines of at most the given width, and may be nil.
+// twelve keys, unless the screen is typed. notes renders what follows them, in lines of at most the given width, and may be nil.
 // The sheet omits the actions that are unavailable.
 func (s *Sheet) Over(l *look.Look, lines []string, w int, screen *keys.Screen, notes func(w int) []string,
 	unavailable ...keys.Action) []string {

@@ -34,6 +34,16 @@ func (actions Actions) Offers(key string) bool {
 	return index(actions.visible(), actions.Screen.Menu.ActionOf(key)) >= 0
 }
 
+// Hidden returns the actions that have no use at present.
+func (actions Actions) Hidden() (hidden []keys.Action) {
+	for _, a := range actions.List {
+		if a.Hidden {
+			hidden = append(hidden, a.Action)
+		}
+	}
+	return hidden
+}
+
 func index(list []Action, a keys.Action) int {
 	return slices.IndexFunc(list, func(other Action) bool { return other.Action == a })
 }

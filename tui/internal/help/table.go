@@ -15,7 +15,11 @@ type row struct {
 	isUnused   bool // the keys have no use on this screen
 }
 
+// coreRows lists the twelve keys. It returns nil for a typed screen, where most of them edit the text.
 func coreRows(screen *keys.Screen) (rows []row) {
+	if screen.IsTyped {
+		return nil
+	}
 	for _, r := range keytext.CoreRows() {
 		isBound := func(a keys.Action) bool { return screen.ActionOf(keys.CoreKey(a)) == a }
 		rows = append(rows, row{keyList(r), r.Text, !slices.ContainsFunc(r.Actions, isBound)})

@@ -59,7 +59,7 @@ func newEditor(wb workbench, history *editHistory, at textedit.Position) (e *edi
 		return nil, i18n.ErrorText(fmt.Errorf("%s:%w", shellPath(file), problem))
 	}
 	e = &editor{file: file, onDisk: text, history: history}
-	e.history.typing = false
+	e.history.run = textedit.NoRun
 	if b.verdict != nil {
 		e.guide.verdict = wb.judge()
 	}
@@ -152,7 +152,7 @@ func (e *editor) actOnKey(wb workbench, k tea.KeyPressMsg) (result request) {
 	case keys.Editor.ActionOf(k.String()) == keys.Menu:
 		e.menu.Open()
 	default:
-		e.change(isTyping(k), func() { result = refusalOfEdit(wb, e.area.Key(k)) })
+		e.change(textedit.RunOf(k), func() { result = refusalOfEdit(wb, e.area.Key(k)) })
 	}
 	return inOrder{result, command(cmd)}
 }
@@ -164,7 +164,7 @@ func (e *editor) handlePaste(from host, text string) request {
 		return nil
 	}
 	return e.tracking(func() (result request) {
-		e.change(false, func() { result = refusalOfEdit(wb, e.area.Insert(text)) })
+		e.change(textedit.NoRun, func() { result = refusalOfEdit(wb, e.area.Insert(text)) })
 		return result
 	})
 }
@@ -187,7 +187,7 @@ func (e *editor) offerReset(wb workbench) request {
 		return notify(format(wb.look, "notice.reset.same"))
 	}
 	reset := func() request {
-		e.change(false, func() { e.area.Set(e.translate(code), textedit.Position{}) })
+		e.change(textedit.NoRun, func() { e.area.Set(e.translate(code), textedit.Position{}) })
 		wb.branch.setError(nil)
 		e.problem = nil
 		return inOrder{notify(format(wb.look, "notice.reset")), command(e.updateDraft())}
@@ -302,6 +302,6 @@ const editorRows = "code"
 // handleHit moves the cursor to a click on the code.
 func (e *editor) handleHit(hit click.Hit) {
 	if hit.List == editorRows {
-		e.change(false, func() { e.area.MoveToCell(hit.X, hit.Index) })
+		e.change(textedit.NoRun, func() { e.area.MoveToCell(hit.X, hit.Index) })
 	}
 }

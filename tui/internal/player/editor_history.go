@@ -1,10 +1,6 @@
 package player
 
 import (
-	"strings"
-
-	tea "charm.land/bubbletea/v2"
-
 	"lockstep/internal/i18n"
 	"lockstep/tui/internal/textedit"
 )
@@ -21,7 +17,7 @@ type snapshot struct {
 type editHistory struct {
 	undo, redo []snapshot
 	restorers  []func(string) string // undo the translation of each text that was loaded
-	typing     bool                  // the last key typed part of a word, so the next such key joins its undo step
+	run        textedit.Run          // of the last edit; the next edit of that kind joins its undo step
 	savedAt    textedit.Position     // the cursor when the file was last saved
 }
 
@@ -41,22 +37,19 @@ func (e *editor) snapshot() snapshot {
 	return snapshot{e.area.String(), e.area.Cursor(), i18n.Language()}
 }
 
-// change applies an edit, and records an undo step if the text changes. typing is true if the edit types part of a word.
-func (e *editor) change(typing bool, edit func()) {
+// change applies an edit. If the text changes, it records an undo step, unless the edit continues a run.
+func (e *editor) change(run textedit.Run, edit func()) {
 	h, before := e.history, e.snapshot()
 	edit()
-	changed := e.area.String() != before.text
-	if changed {
-		h.redo = nil
-		if !typing || !h.typing {
-			h.undo = append(h.undo[max(0, len(h.undo)+1-maxUndoSteps):], before)
-		}
+	if e.area.String() == before.text {
+		h.run = textedit.NoRun
+		return
 	}
-	h.typing = changed && typing
-}
-
-func isTyping(k tea.KeyPressMsg) bool {
-	return strings.TrimSpace(k.Text) != ""
+	if run == textedit.NoRun || run != h.run {
+		h.undo = append(h.undo[max(0, len(h.undo)+1-maxUndoSteps):], before)
+	}
+	h.redo = nil
+	h.run = run
 }
 
 // travel restores the last state in from, if there is one, and appends the current state to to.
@@ -67,7 +60,7 @@ func (e *editor) travel(from, to *[]snapshot) {
 	}
 	s := (*from)[last]
 	*from, *to = (*from)[:last], append(*to, e.snapshot())
-	e.history.typing = false
+	e.history.run = textedit.NoRun
 	if s.language != i18n.Language() {
 		s.text = e.translate(e.restoreComments(s.text))
 	}

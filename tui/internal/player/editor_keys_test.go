@@ -41,3 +41,29 @@ func TestEveryKeyAtEveryPosition(t *testing.T) {
 		}
 	}
 }
+
+func TestRunsOfDeletionsAreUndoneTogether(t *testing.T) {
+	d, _ := openEditable(t, "herd")
+	d.press("E", "ctrl+home", "down", "end")
+	repeat := func(key string) (before string) {
+		before = d.editorText()
+		for range 10 {
+			d.m.Update(teatest.Key(key))
+		}
+		return before
+	}
+	texts := []string{repeat("x"), repeat("backspace"), repeat("delete"), repeat("backspace")}
+	d.press("left") // a move ends the run
+	texts = append(texts, repeat("backspace"))
+	for i, want := range slices.Backward(texts) {
+		if got := d.press("ctrl+z").editorText(); got != want {
+			t.Fatalf("undoing run %d gives\n%s\nwant\n%s", i+1, got, want)
+		}
+	}
+}
+
+func TestEditorHelpListsOnlyKeysThatWork(t *testing.T) {
+	d, _ := openEditable(t, "herd") // which has no exercise
+	d.m.SetSize(100, 50)
+	d.press("E", "f1").expect("ctrl+s", "ctrl+z", "ctrl+c").expectAbsent("Twelve keys", "what if", "ctrl+l", "alt+z")
+}

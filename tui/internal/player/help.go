@@ -24,3 +24,11 @@ func (m *Model) helpNotes() func(w int) []string {
 		return slices.Concat(about, gap, timeline, gap, mouse)
 	}
 }
+
+// unavailableActions returns the actions of the open editor that have no effect at present.
+func (m *Model) unavailableActions() []keys.Action {
+	if e, ok := m.overlay.(*editor); ok {
+		return e.actions(m.workbench(), new(request)).Hidden()
+	}
+	return nil
+}

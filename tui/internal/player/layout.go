@@ -76,7 +76,7 @@ func (m *Model) layoutZoomed() []rect {
 
 // View renders the screen at the size set by [Model.SetSize].
 func (m *Model) View() string {
-	return strings.Join(m.help.Over(m.look, m.lines(), m.w, m.screen(), m.helpNotes()), "\n")
+	return strings.Join(m.help.Over(m.look, m.lines(), m.w, m.screen(), m.helpNotes(), m.unavailableActions()...), "\n")
 }
 
 func (m *Model) lines() []string {
