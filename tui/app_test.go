@@ -168,11 +168,11 @@ func TestAdvanceToNextLesson(t *testing.T) {
 	if got := progress.Open(path).Of("queue"); got != progress.Opened {
 		t.Errorf("the next lesson is %v, want Opened", got)
 	}
-	d.press("q", "✓ The herd", "▸ ◐ The queue", fmt.Sprintf("1 of %d done", len(scenarios.Names())))
+	d.press("q", "✓ The herd", "▸ ◐ The queue", fmt.Sprintf("1 of %d lessons done", len(scenarios.Names())))
 	if d.quit {
 		t.Fatal("the program ended too early")
 	}
-	d.press("q", fmt.Sprintf("1 of %d done", len(course.Items())))
+	d.press("q", fmt.Sprintf("1 of %d course items done", len(course.Items())))
 	d.press("q")
 	if !d.quit {
 		t.Error("q in the course does not end the program")

@@ -133,12 +133,12 @@ func TestLessonOpensOnComparison(t *testing.T) {
 func TestEndOfLearningPath(t *testing.T) {
 	d := startBrowser(t, Options{NoQuiz: true})
 	d.press("m", "Twenty minutes")
-	d.press("2", "0 of 7 done")
+	d.press("2", "0 of 7 items done")
 	d.press("G", "▸ · Database, Redis or ZooKeeper?")
 	d.press("enter", "2 ZooKeeper")
 	d.press("end", "WHICH TO CHOOSE")
 	d.press("right", "WHICH TO CHOOSE")
-	d.press("enter", "╭ learning paths", "0 of 7 done")
+	d.press("enter", "╭ learning paths", "0 of 7 items done")
 }
 
 // A question answered in the comparison is not asked again in the player, and vice versa.

@@ -266,7 +266,7 @@ func TestCourseUsesReleasedProgress(t *testing.T) {
 		t.Fatal(err)
 	}
 	d := startCourse(t, opts)
-	d.expectText(fmt.Sprintf("2 of %d done", len(course.Items())))
+	d.expectText(fmt.Sprintf("2 of %d course items done", len(course.Items())))
 	d.expectText("Continue: " + course.Items()[0].Title())
 	d.press("l", "Twenty minutes")
 }
@@ -299,7 +299,7 @@ func TestFormerGraduatePlaysOnlyNewItems(t *testing.T) {
 	}
 	d.proceed()
 	d.expectText("You have reached the end")
-	d.expectText(fmt.Sprintf("%d of %[1]d done", len(course.Items())))
+	d.expectText(fmt.Sprintf("%d of %[1]d course items done", len(course.Items())))
 }
 
 func TestExerciseDoesNotFinishItsLesson(t *testing.T) {

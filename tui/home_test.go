@@ -41,7 +41,7 @@ func TestShortcutsCountAsDone(t *testing.T) {
 			d := startCourse(t, opts)
 			d.expectAfter("", key)
 			d.expectAfter("", rightKeys(30)...)
-			d.expectAfter("1 of 30 done", "q")
+			d.expectAfter("1 of 30 course items done", "q")
 			if !d.course.Finished(course.Find(item)) {
 				t.Errorf("%s did not finish %s", key, item)
 			}

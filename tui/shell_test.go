@@ -17,7 +17,7 @@ func TestTasksSaveProgress(t *testing.T) {
 	d.expectAfter("Solved in 4", "create /x", "enter", "create /y", "enter", "create -e /a", "enter", "close", "enter")
 	d.expectAfter("Step 1 of 3", "next", "enter", "ls /", "enter")
 	d.expectAfter("lessons", "esc", "esc")
-	d.expectAfter("Hands-on: 2 of 18 done", "m", "3")
+	d.expectAfter("Hands-on: 2 of 18 items done", "m", "3")
 	d.expectAfter("▸ ◐ A one-time watch")
 	d.expectAfter("Step 1 of 3", "enter")
 	d.expectAfter("Lockstep shell", "esc", "G", "k", "k", "k", "k", "k", "k", "k", "k", "k", "enter")

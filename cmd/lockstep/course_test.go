@@ -47,7 +47,7 @@ func TestWholeCourse(t *testing.T) {
 		}
 		for _, it := range chapter.Items {
 			watchdog.Reset(patience)
-			term.wait(fmt.Sprintf("%d of %d done", done, len(course.Items())))
+			term.wait(fmt.Sprintf("%d of %d course items done", done, len(course.Items())))
 			term.press("\r")
 			term.finish(it)
 			term.wait("continue the course")

@@ -250,6 +250,7 @@ func TestIndexSearchAndEscaping(t *testing.T) {
 	t.Parallel() // not earlier, because writing the site changes the process's language
 	b := startBrowser(t)
 	b.navigate("file://" + filepath.Join(site, "index.html"))
+	expect(b, `document.querySelector("[data-lesson=herd]").textContent.includes("naive lock")`, false) // a search term
 	b.do(chromedp.SendKeys(chromedp.CSS("#search"), "fencing pause"))
 	if got, want := b.text("#list"), "GC pauses and fencing tokens See"; !strings.HasPrefix(got, want) || strings.Contains(got, "herd") {
 		t.Errorf("the search finds %q, want %q and no others", got, want)

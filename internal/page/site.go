@@ -68,7 +68,7 @@ type indexEntry struct {
 }
 
 var entriesTemplate = template.Must(template.New("").Funcs(template.FuncMap{"text": i18n.Text}).Parse(`{{range .}}{{if .First}}<h2>{{text .Chapter}}</h2>
-{{end}}<a href="{{.File}}" {{if .Unlisted}}class="unlisted" {{end}}{{if .Key}}data-activity="{{.Key}}"{{else}}data-lesson="{{.Name}}"{{end}}><b>{{text .Title}}</b> <span>{{text .Goal}}</span>{{range .Questions}} <i>{{text .}}</i>{{end}} <small>{{range $i, $tag := .DisplayTags}}{{if $i}}, {{end}}{{$tag}}{{end}}</small></a>
+{{end}}<a href="{{.File}}" {{if .Unlisted}}class="unlisted" {{end}}{{if .Key}}data-activity="{{.Key}}"{{else}}data-lesson="{{.Name}}"{{end}}><b>{{text .Title}}</b> <span>{{text .Goal}}</span>{{range .Questions}} <i>{{text .}}</i>{{end}}</a>
 {{end}}`))
 
 // HasSimulator reports whether this build includes the browser simulators, which the playground needs.

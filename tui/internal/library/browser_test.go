@@ -172,7 +172,7 @@ func TestNavigation(t *testing.T) {
 }
 
 // doneLabel returns the header's text for n finished lessons.
-func doneLabel(n int) string { return fmt.Sprintf("%d of %d done", n, len(scenarios.Names())) }
+func doneLabel(n int) string { return fmt.Sprintf("%d of %d lessons done", n, len(scenarios.Names())) }
 
 func TestFilterLessons(t *testing.T) {
 	d := newDriver(t, 80, 24)
@@ -506,7 +506,18 @@ func TestEscapeWithoutAFilterQuits(t *testing.T) {
 
 func TestStarIsExplainedOnceEarned(t *testing.T) {
 	d := newDriver(t, 80, 24)
-	d.press("j", "-exercise solved")
+	d.press("j", "-solved, or won")
 	d.progress.Reach("crash-persistent", progress.Solved)
-	d.press("k", "★ exercise solved")
+	d.press("k", "★ solved, or won at par")
+}
+
+// Tags are terms for the search. They appear only in the list, to explain a match.
+func TestPreviewOmitsSearchTerms(t *testing.T) {
+	d := newDriver(t, 200, 300)
+	d.check("the start", "The herd effect", doneLabel(0), "-naive lock", "-thundering herd, ")
+	d.press("/")
+	for _, letter := range "naive" {
+		d.press(string(letter))
+	}
+	d.check("a search", "naive lock")
 }

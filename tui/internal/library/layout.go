@@ -103,14 +103,15 @@ func (m *Model) noticeRows() []string {
 	return rows
 }
 
-// header renders the program's name and the number of finished lessons, counting only those of the selected learning
-// path, if any.
+// header renders the program's name and the number of finished lessons or, if a learning path is selected, of its
+// finished items, which may also be tasks and challenges.
 func (m *Model) header() string {
-	lessons, label := scenarios.Names(), ""
+	lessons := scenarios.Names()
+	status := messages.T("count", "done", m.countFinished(lessons), "all", len(lessons))
 	if lp := m.LearningPath(); lp != nil {
-		lessons, label = lp.Items(), i18n.WithLabel(i18n.Text(lp.Title), "")
+		items := lp.Items()
+		status = i18n.WithLabel(i18n.Text(lp.Title), messages.T("count.path", "done", m.countFinished(items), "all", len(items)))
 	}
-	status := label + messages.T("count", "done", strconv.Itoa(m.countFinished(lessons)), "all", strconv.Itoa(len(lessons)))
 	if slices.ContainsFunc(m.entries, func(e *entry) bool { return m.progress.Of(e.lesson) == progress.Solved }) {
 		legend := messages.T("star", "star", progressSymbols[m.isASCII()][progress.Solved]) + "   "
 		if look.Width(messages.T("name")+legend+status)+4 <= m.w {
@@ -166,14 +167,11 @@ func (m *Model) scrollHint(hasMoreBelow bool) string {
 	return ""
 }
 
-// textLines renders an entry's goal, tags, text, questions and sources.
+// textLines renders an entry's goal, text, questions and sources.
 func (m *Model) textLines(e *entry, w int) []string {
 	w = min(w, maxTextWidth)
 	s := e.scenario
 	lines := m.look.Wrap(look.Title, i18n.Text(s.Goal), w)
-	if len(s.Tags) > 0 {
-		lines = append(lines, m.look.Wrap(look.Faint, i18n.JoinItems(s.DisplayTags()...), w)...)
-	}
 	lines = append(lines, "")
 	lines = append(lines, m.text.Draw(course.ExpandTitles(m.body(e)), w)...)
 	if questions := s.DisplayQuestions(); questions != "" {

@@ -17,8 +17,8 @@ func TestSelectLearningPath(t *testing.T) {
 	open := func() *driver { return &driver{t, newBrowser(t, Options{Progress: progress.Open(file)}, 80, 24), nil} }
 	d := open()
 	d.MarkFinished("herd")
-	d.press("m", "╭─ Waiting for a lock      ✓··", "Herd effect", "-Predecessor watch", "1  One hour, if you are new to distributed locks: 1 of 21 done")
-	d.press("2", "Twenty minutes: 0 of 7 done", "▸ · Session expiry", "-The herd")
+	d.press("m", "╭─ Waiting for a lock      ✓··", "Herd effect", "-Predecessor watch", "1  One hour, if you are new to distributed locks: 1 of 21 items done")
+	d.press("2", "Twenty minutes: 0 of 7 items done", "▸ · Session expiry", "-The herd")
 	d.press("/", "lessons: ")
 	for _, c := range "herd" {
 		d.press(string(c))
@@ -27,12 +27,12 @@ func TestSelectLearningPath(t *testing.T) {
 	d.press("esc", "-The herd")
 
 	d = open()
-	d.check("the next time", "Twenty minutes: 0 of 7 done")
+	d.check("the next time", "Twenty minutes: 0 of 7 items done")
 	if next := d.LearningPath().After("session-expiry"); next != "former-session" {
 		t.Errorf("after session-expiry comes %q", next)
 	}
 	d.press("m")
-	d.press("0", fmt.Sprintf("1 of %d done", len(scenarios.Names())), "✓ The herd")
+	d.press("0", fmt.Sprintf("1 of %d lessons done", len(scenarios.Names())), "✓ The herd")
 }
 
 // Learning paths contain only existing lessons, in teaching order.

@@ -19,8 +19,7 @@ type row struct {
 // none.
 const (
 	titleOnly = iota // title only
-	withTags         // title and tags
-	withGoal         // title, goal and tags
+	withGoal         // title and goal
 	maxDetail = withGoal
 )
 
@@ -87,11 +86,7 @@ func (m *Model) entryLines(e *entry, selected bool, w, detail int) []string {
 	if detail >= withGoal {
 		addDetail(i18n.Text(e.scenario.Goal))
 	}
-	tags := joinTags(e.scenario.DisplayTags(), w-margin)
-	if detail >= withTags && tags != "" {
-		addDetail(tags)
-	}
-	if matched := m.matchingTags(e, w-margin); matched != "" && !(detail >= withTags && strings.Contains(tags, matched)) {
+	if matched := m.matchingTags(e, w-margin); matched != "" {
 		addDetail(matched)
 	} else if m.isFiltered() && e.question != "" {
 		addDetail(i18n.Text(e.question))
