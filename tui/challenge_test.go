@@ -37,8 +37,8 @@ func TestChallengesFromTheList(t *testing.T) {
 	d.expectAfter("# bug: sorts by name")
 	d.expectAfter("▸ 3. ", "left")
 	d.expectAfter("T shrink", "T")
-	d.expectAfter("more clients hold the lock", "2")
-	d.expectAfter("", "q", "3")
+	d.expectAfter("Watch your run", "2")
+	d.press("3")
 	if next := d.top().(*challengeScreen).Challenge.Name; next != "one-znode" {
 		t.Errorf("the next challenge is %s", next)
 	}

@@ -3,12 +3,10 @@ package page
 import (
 	_ "embed"
 	"maps"
-	"strings"
 
 	"lockstep/internal/course/catalog"
 	"lockstep/internal/i18n"
 	"lockstep/internal/page/simulator"
-	"lockstep/internal/presentation/walkthrough"
 	"lockstep/internal/text/keys"
 )
 
@@ -27,15 +25,13 @@ var challengeText = i18n.Area("challenge")
 
 // challengeData is the data of a challenge page. The script js/challenge.js reads it.
 type challengeData struct {
-	Name       string            `json:"name"`
-	Key        string            `json:"key"`        // identifies the challenge in the saved progress
-	Playground string            `json:"playground"` // URL of the page that replays a win
-	Messages   map[string]string `json:"messages"`
+	Name     string            `json:"name"`
+	Key      string            `json:"key"` // identifies the challenge in the saved progress
+	Messages map[string]string `json:"messages"`
 }
 
 func challengePage(c *catalog.Challenge, suffix string) activityPage {
-	data := challengeData{Name: c.Name, Key: catalog.ChallengeKey(c.Name), Playground: strings.TrimSuffix(walkthrough.Playground, ".html") + suffix,
-		Messages: scriptMessages(challengeText)}
+	data := challengeData{Name: c.Name, Key: catalog.ChallengeKey(c.Name), Messages: scriptMessages(challengeText)}
 	maps.Copy(data.Messages, i18n.Area("boardpage").All())
 	data.Messages["server-side"] = i18n.Area("course").T("server-side")
 	pairs := append(messagePairs("challenge", challengeText), "{{lesson}}", c.Lesson+suffix)

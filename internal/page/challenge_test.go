@@ -64,8 +64,11 @@ func TestChallengePages(t *testing.T) {
 	run(b, chromedp.Evaluate[bool](`history.back(), true`))
 	b.await(`document.body.matches(".won")`)
 	b.await(`document.querySelector("#lesson").href.endsWith("/crash-persistent.zh.html")`)
-	b.navigate(run(b, chromedp.Evaluate[string](`document.querySelector("#replay").href`)))
-	b.awaitText("#why", "有客户端永远等待")
+	for move := 1; move <= 4; move++ {
+		b.click("#replay", "")
+		b.await(fmt.Sprintf(`document.querySelector(".log [aria-current] b").textContent === "%d"`, move))
+	}
+	b.awaitText("#replay", "回看你的运行")
 
 	open("challenge-go-zookeeper.html#c1.lost-reply") // not listed, but released
 	b.awaitText("#log", "The reply to c1 is lost")

@@ -188,6 +188,14 @@ export class Board {
     return true;
   }
 
+  /**
+   * Selects an earlier or later move, as far as the run has any.
+   * @param {number} moves
+   */
+  stepBy(moves) {
+    this.#step(this.#selected + moves);
+  }
+
   toggleValues() {
     this.showsValues = !this.showsValues;
     this.#showCode();

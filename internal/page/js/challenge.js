@@ -25,13 +25,12 @@ import { bringIntoView } from "./window.js";
  * @property {{listing: import("./board.js").Line[], log: string[] | null}} board
  * @property {import("./board.js").Run} [win]
  * @property {import("./picture.js").Picture} picture
- * @property {string} replay
  * @property {import("./confirm.js").Offer} [confirm]
  */
 
 /**
  * page.challengeData in Go.
- * @type {{name: string, key: string, playground: string, messages: Record<string, string>}}
+ * @type {{name: string, key: string, messages: Record<string, string>}}
  */
 const page = JSON.parse(byId("data").textContent ?? "");
 const message = formatter(page.messages);
@@ -42,7 +41,10 @@ const winBoard = new Board(message);
 winBoard.element.hidden = true;
 winBoard.showListing();
 const related = byId("related");
+const replay = byId("replay");
 winBoard.aside.append(related);
+replay.addEventListener("click", watch);
+winBoard.onSelect = () => replay.replaceChildren(message(winBoard.isOnOpening ? "replay" : "replay.next"));
 byId("game").after(winBoard.element);
 if (courseItem?.guided) /** @type {HTMLAnchorElement} */ (byId("lesson")).search = "?answered"; // by the win
 
@@ -139,7 +141,6 @@ function show(next) {
   byId("undo").toggleAttribute("disabled", next.moves.length === 0);
   byId("lesson").textContent = courseItem?.guided ? message("server-side") : next.lesson;
   byId("lesson").hidden = !next.lesson;
-  byId("replay").setAttribute("href", `${page.playground}#${next.replay}`);
   showWin(next);
   if (next.win) return;
   picture.show(next.picture, 0, advances);
@@ -174,6 +175,11 @@ function showWin(next) {
     html("p", { class: "voice" }, win.cause ?? ""));
   winBoard.focus();
   bringIntoView(winBoard.verdict, winBoard.verdict);
+}
+
+/** Shows the next move of the win or, after the last, the first. The board has only what the challenge is about. */
+function watch() {
+  winBoard.stepBy(winBoard.isOnOpening ? -Infinity : 1);
 }
 
 /**

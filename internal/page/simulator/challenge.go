@@ -17,7 +17,6 @@ type challengeResponse struct {
 	Board   *board.Board           `json:"board"`
 	Win     *boardView             `json:"win,omitempty"`
 	Picture *pagedata.Picture      `json:"picture"`
-	Replay  string                 `json:"replay"` // link of the winning run, or ""
 	Confirm *pagedata.ConfirmOffer `json:"confirm,omitempty"`
 }
 
@@ -47,7 +46,6 @@ func (s *Simulator) playChallenge(ctx context.Context, link string) (any, error)
 	resp.Win = newBoardView(p.Board, p.Run, newLayout) // in the game's layout, so that nothing moves at the win
 	if p.Run != nil {
 		resp.Confirm = pagedata.ConfirmOfferFor(p.Run)
-		resp.Replay, err = p.Run.Link(0)
 	}
-	return resp, err
+	return resp, nil
 }
