@@ -9,6 +9,7 @@ import (
 	"lockstep/internal/analysis/story"
 	"lockstep/internal/i18n"
 	"lockstep/internal/presentation/chart"
+	"lockstep/internal/presentation/playback"
 	"lockstep/internal/presentation/quiz"
 	"lockstep/internal/repotest/teatest"
 	"lockstep/internal/repotest/tier"
@@ -97,7 +98,7 @@ func readComparison(t *testing.T, runs [2]*scenarios.Recording, entrants []chart
 	squeeze := strings.NewReplacer(" ", "", "\u00a0", "", "\n", "", "│", "").Replace
 	shown := squeeze(byColumn(strings.Join(screens, "\n")))
 	for i, rec := range runs {
-		texts := narrationOf(rec)
+		texts := narrationOf(rec, opts.NoQuiz)
 		if !opts.NoQuiz {
 			texts = append(texts, quizTextsOf(rec, opts.Quiz[i])...)
 		}
@@ -140,11 +141,14 @@ func replaceAnswers(sheet *quiz.Sheet, right bool) {
 }
 
 // narrationOf returns every sentence of a run, including its questions.
-func narrationOf(rec *scenarios.Recording) (texts []string) {
+func narrationOf(rec *scenarios.Recording, skipsQuiz bool) (texts []string) {
 	cursor := rec.Trace.Cursor()
 	for _, step := range rec.Steps() {
 		cursor.Seek(step.End)
 		reasons := story.Of(rec.Trace).Step(cursor, step.From, step.NarrateFrom, step.Repeaters)
+		if skipsQuiz {
+			reasons = playback.WithoutQuestions(rec, reasons)
+		}
 		for i := range reasons {
 			text, start := strings.TrimPrefix(reasons[i:i+1].String(), "? "), 0
 			for _, end := range append(cells.SentenceEnds(text), len(text)) {

@@ -10,7 +10,7 @@ import (
 type Options struct {
 	Look       *look.Look // nil for plain text
 	KeepsSigns bool       // the user has chosen the signs of Look, so the terminal's answers do not change them
-	NoQuiz     bool       // skip quiz questions
+	NoQuiz     bool       // show neither the quiz's questions nor its answers
 	Seed       uint64
 	Progress   string     // path of the progress file, or ""
 	Editor     string     // external editor command, or ""

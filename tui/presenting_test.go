@@ -46,14 +46,6 @@ func TestPageKeysStepWithNothingToScroll(t *testing.T) {
 	}
 }
 
-func TestSkippedQuestionGetsItsAnswer(t *testing.T) {
-	d := presentLesson(t, "session-expiry", 80, 24)
-	d.pressEach("right right right")
-	d.expectText("how many clients will think")
-	d.pressEach("right right")
-	d.expectText("The answer is “2”.")
-}
-
 func TestSidePanesListThreeEntries(t *testing.T) {
 	d := presentLesson(t, "session-expiry", 120, 30)
 	for range 10 {

@@ -39,7 +39,7 @@ var (
 )
 
 var readmePictures = []readmePicture{
-	{"terminal", "lockstep play queue", readmeCodeWindow, rightKeys(6), "lock-4", openLessonApp("queue")},
+	{"terminal", "lockstep play queue", readmeCodeWindow, rightKeys(5), "lock-4", openLessonApp("queue")},
 	{"herd-vs-queue", "lockstep compare herd queue --tui", readmeWindow, rightKeys(1), "◆ c5", openHerdAndQueue(nil)},
 	{"releases", "lockstep compare herd queue --tui --set n=100", readmeWindow, []string{"G"}, "20.3", openHerdAndQueue(map[string]string{"n": "100"})},
 	{"lifelines", "lockstep play crash-ephemeral", readmeLifelinesWindow, rightKeys(2), "♥", openLessonApp("crash-ephemeral")},

@@ -27,13 +27,13 @@ func Show(ctx context.Context, rec *scenarios.Recording, step int, opts Options)
 	return a
 }
 
-// Frames yields the player's screen at each step that → stops at, with the number of that step, counting from 1.
+// Frames yields the player's screen at each step that → stops at without the quiz, with the number of that step, counting from 1.
 func Frames(rec *scenarios.Recording, l *look.Look, w, h int) iter.Seq2[int, string] {
 	return func(yield func(int, string) bool) {
 		p := player.New(rec, player.Options{Look: l, NoQuiz: true})
 		p.SetSize(w, h)
 		for i := range rec.Steps() {
-			if playback.IsPassedOver(rec, i) {
+			if playback.IsPassedOverWithoutQuiz(rec, i) {
 				continue
 			}
 			if !yield(i+1, l.Ground(termtext.Frame(p.View()))) {

@@ -36,7 +36,7 @@ func startShow(t *testing.T, rec *scenarios.Recording) *driver {
 func TestShowSavedRun(t *testing.T) {
 	run := uitest.Record(t, "queue")
 	d, before := startShow(t, roundTrip(t, run)), startShow(t, run)
-	for range run.Steps()[1:] {
+	for range run.Steps()[2:] { // one step only asks a question
 		d.press("right")
 		before.press("right")
 		if got, want := d.View(), before.View(); got != want {

@@ -49,6 +49,15 @@ function setAwaited(value) {
   if (!value) document.body.classList.remove("awaiting");
 }
 
+/** Reports whether the page shows no questions and no answers: a challenge has answered them, or the run is the course's finale. */
+const skipsQuiz = () => ["?answered", "?finale"].includes(location.search);
+
+/** Returns the fields of a step that differ without the quiz. */
+function withoutQuiz(step) {
+  const marksQuestion = step.mark?.includes("?");
+  return { asks: [], answers: [], mark: marksQuestion ? undefined : step.mark, ...step.noQuiz };
+}
+
 // show takes up a run. What a step leaves out is as it was before.
 function show(next) {
   run = next;
@@ -56,7 +65,7 @@ function show(next) {
   steps = [];
   for (const s of run.steps) {
     const before = steps.at(-1) || {};
-    steps.push({ ...before, mark: undefined, passed: false, rows: [], words: [], asks: [], answers: [], moments: {}, ...s, panes: { ...before.panes, ...s.panes } });
+    steps.push({ ...before, mark: undefined, passed: false, rows: [], words: [], asks: [], answers: [], moments: {}, ...s, ...(skipsQuiz() && withoutQuiz(s)), panes: { ...before.panes, ...s.panes } });
   }
   card = steps.length;
   given = lessonUI.loadPredictions(run);
@@ -221,7 +230,7 @@ function code(i) {
 
 const bare = s => s.toLowerCase().split(/[ ,;，、；[\]]+/).filter(Boolean).join(" ");
 const right = q => bare(given[q]) === bare(run.asks[q].answer);
-const open = i => i < card && !["?answered", "?finale"].includes(location.search) ? steps[i].asks.find(q => given[q] === undefined) : undefined;
+const open = i => i < card ? steps[i].asks.find(q => given[q] === undefined) : undefined;
 
 function answer(q, text) {
   if (!text.trim()) return;

@@ -119,3 +119,13 @@ func TestPictureTextGivesNoAnswerAway(t *testing.T) {
 		t.Error("no lesson has an outlook before its question")
 	}
 }
+
+// After a challenge, a lesson shows no question or answer, and passes over the step that only asks.
+func TestAnsweredLessonOmitsItsQuiz(t *testing.T) {
+	inSetting(t, servedDesktop, func(b *browser, site string) {
+		b.navigate(site + "session-expiry.html?answered")
+		const mentionsQuiz = `steps.some((_, i) => (go(i), /how many clients|The answer is/.test(document.querySelector("#why").textContent)))`
+		expect(b, mentionsQuiz, false)
+		expect(b, `go(2), next(), place`, 4)
+	})
+}

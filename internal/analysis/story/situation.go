@@ -19,8 +19,8 @@ var situationKeys = map[status.Kind]string{
 	status.Waking:    "wakes",
 }
 
-// situation says which clients hold a lock and which are waiting at the cursor. It replaces withdrawn narration.
-func situation(c *trace.Cursor) string {
+// Situation says which clients hold a lock and which are waiting at the cursor. It replaces withdrawn narration.
+func Situation(c *trace.Cursor) string {
 	groups := map[string][]trace.Node{}
 	for n, client := range status.All(c, view.At(c)) {
 		add := func(key string) { groups[key] = append(groups[key], trace.Node(n)) }
@@ -54,5 +54,5 @@ func narrationLine(c *trace.Cursor, e *trace.Event) (string, bool) {
 	if !c.Trace().Withdrawn(e.N) {
 		return Narration(e.Text), true
 	}
-	return situation(c), !c.Trace().Withdrawn(e.N - 1)
+	return Situation(c), !c.Trace().Withdrawn(e.N - 1)
 }

@@ -40,7 +40,7 @@ func (w wording) sentence(f *fact.Fact) string {
 	case fact.Narration:
 		return Narration(f.Text)
 	case fact.Situation:
-		return situation(w.cursor)
+		return Situation(w.cursor)
 	}
 	text := w.format(f, w.key(f))
 	for i := range f.Then {

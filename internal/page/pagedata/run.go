@@ -107,6 +107,23 @@ type step struct {
 	Answers  []int             `json:"answers,omitempty"` // indexes in Run.Asks of the questions answered
 	Passed   bool              `json:"passed,omitempty"`  // stepping skips it, because the next step tells it too
 	Moments  map[int]moment    `json:"moments,omitempty"` // by svg.Beat.Event
+
+	NoQuiz *stepWithoutQuiz `json:"noQuiz,omitempty"` // nil unless the step asks a question
+}
+
+// A stepWithoutQuiz holds the fields of a step that differ for a reader who skips the quiz.
+type stepWithoutQuiz struct {
+	Why    string `json:"why"`
+	Passed bool   `json:"passed"`
+}
+
+// withoutQuiz describes the step with an index, which asks a question, without that question.
+func withoutQuiz(index int, at *pane.Moment) *stepWithoutQuiz {
+	why := playback.Statements(at.Rec, at.Reasons(), at.Cursor).String()
+	if index == 0 && playback.OnlyAsks(at.Rec, index) {
+		why = cmp.Or(walkthrough.Opening(at.Rec), why)
+	}
+	return &stepWithoutQuiz{Why: why, Passed: playback.IsPassedOverWithoutQuiz(at.Rec, index)}
 }
 
 // A row is a row of the sequence diagram.
@@ -259,6 +276,9 @@ func NewRun(ctx context.Context, rec *scenarios.Recording) (*Run, error) {
 		}
 		r.Steps = append(r.Steps, enc.encodeStep(at))
 		r.Steps[i].Passed = playback.IsPassedOver(rec, i)
+		if playback.Asks(rec, i) {
+			r.Steps[i].NoQuiz = withoutQuiz(i, at.Moment)
+		}
 		moving.Lifelines.MayBeAsking = asksFrom(rec, i)
 		moving.Add(layout.WithCalls(at.Moment.Cursor, at.From, playback.CountedBefore(rec, at.From)), shown, at.End, lead(at.Moment))
 		r.Steps[i].Moments = within.encode(at, &moving.Wide.Frames[i])

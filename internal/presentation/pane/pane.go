@@ -27,7 +27,7 @@ type Moment struct {
 	Filter string     // if set, show only diagram rows that match this text
 	Causes bool       // draw the causal chain of the newest row
 
-	NoQuestions bool // leave the scenario's questions out of the narration, because the screen asks elsewhere
+	NoQuestions bool // leave the scenario's questions out, because the quiz is off or the screen asks elsewhere
 
 	lockName   string     // if set, restricts the moment to this lock
 	view       *view.View // cached result of View, valid if N equals viewAt and the cursor's state is viewOf
@@ -109,7 +109,7 @@ func (m *Moment) Reasons() story.Reasons {
 	if at := [3]int{m.From, m.NarrateFrom, m.N()}; m.reasons == nil || m.reasonsAt != at {
 		m.reasons, m.reasonsAt = m.Narrator.Step(m.Cursor, m.From, m.NarrateFrom, m.Repeaters), at
 		if m.NoQuestions {
-			m.reasons = m.withoutQuestions(m.reasons)
+			m.reasons = playback.Statements(m.Rec, m.reasons, m.Cursor)
 		}
 		if note, event := playback.OverholdNote(m.Rec, m.From, m.N()); note != "" {
 			m.reasons = m.reasons.With(note, event)
@@ -118,19 +118,9 @@ func (m *Moment) Reasons() story.Reasons {
 	return m.reasons
 }
 
-func (m *Moment) withoutQuestions(all story.Reasons) (kept story.Reasons) {
-	for i := range all {
-		if event, _ := all.Source(i); !m.omitsQuestionAt(event) {
-			kept = append(kept, all[i])
-		}
-	}
-	return kept
-}
-
-// omitsQuestionAt reports whether an event asks a question that is to be left out.
-func (m *Moment) omitsQuestionAt(event int) bool {
-	asks := func(q scenarios.AskedQuestion) bool { return q.Event == event && !q.Withdrawn }
-	return m.NoQuestions && slices.ContainsFunc(m.Rec.Questions, asks)
+// OmitsQuestionAt reports whether an event asks a question that is to be left out.
+func (m *Moment) OmitsQuestionAt(event int) bool {
+	return m.NoQuestions && playback.AsksAt(m.Rec, event)
 }
 
 // Server returns the server whose data the panes show. In a ZooKeeper ensemble, it prefers a running server, and then

@@ -197,7 +197,7 @@ func (w *walker) row(e *trace.Event) (row, bool) {
 			return newRow(shapeLocal, s.Expiry, look.Note, "lane.clears", "name", story.ShortName(e.Work.Path))
 		}
 	case trace.Say:
-		if !w.m.Trace().Withdrawn(e.N) && !w.m.omitsQuestionAt(e.N) {
+		if !w.m.Trace().Withdrawn(e.N) && !w.m.OmitsQuestionAt(e.N) {
 			return newRow(shapeNarration, "", look.Voice, "", "text", story.Narration(e.Text))
 		}
 	}

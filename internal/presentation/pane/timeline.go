@@ -174,7 +174,7 @@ func (m *Moment) ticks(ends []int) []tick {
 	}
 	for _, q := range m.Rec.Questions {
 		x := min(sort.SearchInts(ends, q.Event+1), len(ends)-1) // the segment that contains the question
-		if !q.Withdrawn && questionWeight > ticks[x].weight {
+		if !q.Withdrawn && !m.NoQuestions && questionWeight > ticks[x].weight {
 			ticks[x] = tick{"?", look.Voice, questionWeight, q.Event, trace.NoNode}
 		}
 	}

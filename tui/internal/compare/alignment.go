@@ -206,7 +206,11 @@ func (m *Model) forward(target int) {
 func (m *Model) step(delta int) {
 	lastPage := m.lastPage()
 	page := min(m.page, lastPage) + delta // the window may have grown
-	switch index := m.index + delta; {
+	index := m.index + delta
+	for m.isPassedOver(index) {
+		index += delta
+	}
+	switch {
 	case 0 <= page && page <= lastPage:
 		m.page = page
 	case index < 0:

@@ -39,7 +39,7 @@ type Options struct {
 	Names    [2]string       // names of the two runs; empty names default to the scenario names
 	Entrants []chart.Entrant // locks to chart; the chart needs at least two
 	Sizes    []int           // client counts to chart; nil means DefaultSizes
-	NoQuiz   bool            // never stop for a quiz question
+	NoQuiz   bool            // show neither the quiz's questions nor its answers
 	Quiz     [2]*quiz.Sheet  // answers already given for each run; may be nil
 
 	Third     *scenarios.Recording // an optional third run

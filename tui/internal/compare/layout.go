@@ -327,7 +327,7 @@ func (m *Model) counts(s *side, w int) string {
 // moment returns the current step of a run. A story has a question of its own, in place of those of the runs.
 func (m *Model) moment(s *side) *pane.Moment {
 	return &pane.Moment{Rec: s.rec, Cursor: s.cursor, From: s.shown.From, NarrateFrom: s.shown.NarrateFrom, Repeaters: s.shown.Repeaters, Look: m.look,
-		Narrator: story.Of(s.rec.Trace), Follow: trace.NoNode, NoQuestions: m.hasStory()}
+		Narrator: story.Of(s.rec.Trace), Follow: trace.NoNode, NoQuestions: m.omitsQuestions()}
 }
 
 // showsExplanation reports whether the explanation takes the chart's place. By default, it does so until the end.

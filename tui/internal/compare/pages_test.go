@@ -75,15 +75,16 @@ func TestSharedSentencesAppearOnce(t *testing.T) {
 	}
 }
 
-func TestQuestionWithoutQuizGetsItsAnswer(t *testing.T) {
+func TestNoQuizGivesNoAnswer(t *testing.T) {
 	d := openCrashes(t, 80, 24, Options{NoQuiz: true})
 	var lines []string
 	for ; !d.atLastPage(); d.press("right") {
 		lines = append(lines, d.lines()...)
 	}
 	for _, s := range d.sides {
-		if reason := s.rec.Questions[0].Because; reason == "" || !strings.Contains(flatten(lines), reason) {
-			t.Errorf("%s: no screen has the answer %q", s.name, reason)
+		q := s.rec.Questions[0]
+		if text := flatten(lines); strings.Contains(text, q.Ask) || strings.Contains(text, q.Because) {
+			t.Errorf("%s: a screen has the question %q or its answer", s.name, q.Ask)
 		}
 	}
 }

@@ -7,8 +7,8 @@ import (
 	"lockstep/internal/analysis/story"
 	"lockstep/internal/i18n"
 	"lockstep/internal/presentation/look"
+	"lockstep/internal/presentation/playback"
 	"lockstep/internal/text/cells"
-	"lockstep/scenarios"
 	"lockstep/tui/internal/chrome"
 )
 
@@ -122,21 +122,13 @@ func (m *Model) statements(s *side) string {
 	if m.order == asStory {
 		return m.storyText(s)
 	}
-	if m.hasStory() { // its quiz is not that of the run, whose questions the moment has left out
+	switch {
+	case m.omitsQuestions() && playback.OnlyAsks(s.rec, s.index):
+		return ""
+	case s.answers != nil: // the narration poses the questions
 		return m.newReasons(s).String()
 	}
-	return withoutQuestions(m.newReasons(s), s.quiz.Questions).String()
-}
-
-func withoutQuestions(all story.Reasons, questions []scenarios.AskedQuestion) (kept story.Reasons) {
-	for i := range all {
-		event, _ := all.Source(i)
-		asks := func(q scenarios.AskedQuestion) bool { return q.Event == event && !q.Withdrawn }
-		if !slices.ContainsFunc(questions, asks) {
-			kept = append(kept, all[i])
-		}
-	}
-	return kept
+	return playback.WithoutQuestions(s.rec, m.newReasons(s)).String()
 }
 
 func (m *Model) wrap(sentences string, w int) []string {

@@ -8,6 +8,7 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"lockstep/internal/presentation/look"
+	"lockstep/internal/presentation/playback"
 	"lockstep/internal/presentation/quiz"
 	"lockstep/internal/text/keys"
 	"lockstep/tui/internal/quizdialog"
@@ -171,10 +172,10 @@ func (s *side) hasQuestionAhead() bool {
 // difference to predict.
 func (m *Model) initQuizzes() {
 	switch {
-	case m.hasStory() && m.opts.NoQuiz:
+	case m.opts.NoQuiz:
 	case m.hasStory():
 		m.left.quiz = m.storyQuiz()
-	case m.opts.NoQuiz, m.left.label == m.right.label:
+	case m.left.label == m.right.label:
 		for _, s := range m.sides {
 			s.initAnswers()
 		}
@@ -185,6 +186,24 @@ func (m *Model) initQuizzes() {
 			s.initQuiz(nil)
 		}
 	}
+}
+
+// omitsQuestions reports whether the narration leaves out the questions of the runs.
+func (m *Model) omitsQuestions() bool { return m.opts.NoQuiz || m.hasStory() }
+
+// isPassedOver reports whether stepping skips the position with an index, because it has only questions that the user skips.
+func (m *Model) isPassedOver(index int) bool {
+	isInner := 0 < index && index < len(m.positions)-1
+	if !m.opts.NoQuiz || m.order == asStory || !isInner {
+		return false
+	}
+	for i, s := range m.sides {
+		step := m.positions[index][i]
+		if step != m.positions[index-1][i] && !playback.OnlyAsks(s.rec, step) {
+			return false
+		}
+	}
+	return true
 }
 
 // initQuiz sets the run's quiz sheet to existing, or to a new sheet if existing is nil.

@@ -6,6 +6,7 @@ import (
 	"lockstep/internal/analysis/story"
 	"lockstep/internal/analysis/view"
 	"lockstep/internal/i18n"
+	"lockstep/internal/presentation/playback"
 	"lockstep/trace"
 )
 
@@ -83,7 +84,7 @@ func (m *Model) storyText(s *side) string {
 	default:
 		from := m.previousEvents(s)
 		if from < s.cursor.N() { // one text for all of these steps, so that it groups the clients that do the same
-			s.retold = withoutQuestions(story.Of(s.rec.Trace).Step(s.cursor, from, 0, nil), s.rec.Questions).String()
+			s.retold = playback.WithoutQuestions(s.rec, story.Of(s.rec.Trace).Step(s.cursor, from, 0, nil)).String()
 		}
 	}
 	return s.retold

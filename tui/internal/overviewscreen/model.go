@@ -27,6 +27,13 @@ type Options struct {
 	Missing map[*scenarios.Recording]error
 }
 
+func (o Options) overviewOf(runs []*scenarios.Recording) *overview.Overview {
+	if o.NoQuiz {
+		return overview.NewWithoutQuiz(runs)
+	}
+	return overview.New(runs)
+}
+
 // Quit asks the app to close the screen.
 type Quit struct{}
 
@@ -60,7 +67,7 @@ type Model struct {
 
 // New returns the overview of some runs, at its first screen.
 func New(runs []*scenarios.Recording, opts Options) *Model {
-	m := &Model{opts: opts, look: opts.Look, overview: overview.New(runs), seen: map[int]bool{0: true}}
+	m := &Model{opts: opts, look: opts.Look, overview: opts.overviewOf(runs), seen: map[int]bool{0: true}}
 	m.prediction.choices = make([]int, len(runs))
 	return m
 }
@@ -104,7 +111,7 @@ func (m *Model) Update(message tea.Msg) tea.Cmd {
 	case click.Hit:
 		m.clickChoice(message)
 	case i18n.LanguageChanged:
-		m.overview = overview.New(m.overview.Runs)
+		m.overview = m.opts.overviewOf(m.overview.Runs)
 		m.notice = ""
 		m.pending = keys.None
 	}

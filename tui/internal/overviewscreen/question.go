@@ -23,7 +23,7 @@ type prediction struct {
 const choiceList = "choice"
 
 func (m *Model) isAsking() bool {
-	return !m.atSummary() && m.current().Asks && !m.opts.NoQuiz && !m.prediction.isSubmitted
+	return !m.atSummary() && m.current().Asks && !m.prediction.isSubmitted
 }
 
 // handleQuestionKey reports whether the question has used a key.

@@ -31,7 +31,7 @@ func (m *Model) predictions() predictions {
 }
 
 func (m *Model) stepFilter() stepFilter {
-	return stepFilter{branch: m.currentBranch(), text: m.filter}
+	return stepFilter{branch: m.currentBranch(), text: m.filter, skipsQuiz: m.opts.NoQuiz}
 }
 
 func (m *Model) narration() narration {
@@ -64,7 +64,7 @@ func (m *Model) geometry() geometry {
 
 func (m *Model) headerLine() headerLine {
 	h := headerLine{look: m.look, item: m.opts.Item, tree: m.tree, branch: m.currentBranch(), moment: m.moment(),
-		autoplay: m.autoplay, width: m.geometry().headerWidth()}
+		stops: m.stepFilter(), autoplay: m.autoplay, width: m.geometry().headerWidth()}
 	if m.isEditing() || m.hidesRun() {
 		h.hidesPosition = true
 		h.offer = m.replay.counterexampleOffer(m.look, m.opts, h.branch, m.overlay)

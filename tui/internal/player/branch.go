@@ -45,6 +45,7 @@ type branch struct {
 	visited          []bool            // for each step, whether the user has visited it
 	numVisited       int               // number of steps visited
 	passesOverSteps  bool              // some screen covers several steps; see [playback.IsPassedOver]
+	hasQuestionStep  bool              // without the quiz, stepping passes over some step that only asks
 	explanations     explanationCache  // cached explanations of the steps
 	alternative      *scenarios.Result // result of the run that the summary suggests, or nil
 	moment           pane.Moment       // reused by [Model.moment]
@@ -70,6 +71,9 @@ func newBranch(rec *scenarios.Recording, parent int) *branch {
 	for i := range b.steps {
 		b.passesOverSteps = b.passesOverSteps || playback.IsPassedOver(rec, i)
 	}
+	b.hasQuestionStep = slices.ContainsFunc(rec.Questions, func(q scenarios.AskedQuestion) bool {
+		return playback.IsPassedOverWithoutQuiz(rec, rec.StepOf(q.Event))
+	})
 	b.seekStep(0)
 	return b
 }
@@ -112,15 +116,6 @@ func (b *branch) shownStep(i int) scenarios.Step {
 		return playback.Shown(b.rec, i)
 	}
 	return b.steps.at(i)
-}
-
-// nextShown returns the first step from i on, in a direction, that is not passed over.
-func (b *branch) nextShown(i, direction int) int {
-	for playback.IsPassedOver(b.rec, i) {
-		b.markVisited(i)
-		i += direction
-	}
-	return i
 }
 
 // stepIndex returns the index of the step that contains the cursor.

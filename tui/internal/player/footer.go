@@ -81,7 +81,7 @@ func (m *Model) situationHints() []look.KeyHint {
 		return []look.KeyHint{keybar.Labelled(keys.Player, keys.Back, label)}
 	}
 	b := m.currentBranch()
-	_, hasOpenQuestion := b.quiz.LatestPending(b.eventCount())
+	_, hasOpenQuestion := m.predictions().openQuestion()
 	switch {
 	case m.autoplay.isOn:
 		return keybar.Hints(keys.Player, keys.Play)

@@ -24,6 +24,7 @@ type headerLine struct {
 	tree     *branchTree
 	branch   *branch
 	moment   *pane.Moment
+	stops    stepFilter
 	autoplay autoplay
 	width    int
 
@@ -204,7 +205,7 @@ func (h headerLine) position() headerPosition {
 		return headerPosition{timed: label, untimed: label, number: label, score: score}
 	}
 	times := cmp.Or(h.clock, playback.StepTime(h.moment.Cursor, h.moment.From, h.moment.N()))
-	return h.formatPosition(times, b.firstShownIndex()+1, b.stepIndex()+1, b.steps.count(), score)
+	return h.formatPosition(times, h.stops.firstCovered()+1, b.stepIndex()+1, b.steps.count(), score)
 }
 
 // The end of a live run is unknown, so the header leaves room for at least this time and this number of steps.
@@ -226,7 +227,7 @@ func (h headerLine) widestPosition() headerPosition {
 		score = formatScore(h.look, n, n)
 	}
 	first := steps
-	if h.branch.passesOverSteps {
+	if h.stops.mayCoverSeveral() {
 		first = steps - 1 // makes a range
 	}
 	return h.formatPosition(end.String()+"–"+end.String(), first, steps, steps, score)

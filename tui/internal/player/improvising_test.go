@@ -63,7 +63,10 @@ func TestArrivalThatLostRaceGetsAdvice(t *testing.T) {
 	const advice = "c6 lost the race, but could have won: this lock has no queue. To see that, delay every waiter before the release."
 	for _, servers := range []string{"1", "3"} {
 		atFullHerd := func() *driver {
-			return openPicture(t, "herd", 1, "servers", servers).stepToSentence("is about to release")
+			d := openPicture(t, "herd", 1, "servers", servers)
+			rec := d.m.Recording()
+			d.m.GoToStep(rec.StepOf(rec.Questions[0].Event) + 1) // which asks about the first release
+			return d
 		}
 		atFullHerd().press("f", "g", "f", "n").stepToEnd().expectSentences(advice)
 

@@ -18,10 +18,10 @@ func TestLessonTellsBeforeItAsks(t *testing.T) {
 	}
 }
 
-func TestQuestionFollowsThePrimerWithoutTheQuiz(t *testing.T) {
+func TestPrimerStandsAloneWithoutTheQuiz(t *testing.T) {
 	for _, window := range [][2]int{{60, 18}, {80, 24}, {140, 40}} {
 		d := openAsNewUser(t, uitest.Record(t, "crash-ephemeral"), Options{NoQuiz: true}).in(window)
-		d.expect("Each client has a session", "? c1 is about to crash").expectAbsent("Ephemeral znode:")
+		d.expect("Each client has a session").expectAbsent("c1 is about to crash", "Ephemeral znode:")
 	}
 }
 

@@ -55,6 +55,7 @@ func TestPlaybackWaitsForALiveRun(t *testing.T) {
 func TestRealRaceRevealsTheAnswerOfAPassedStep(t *testing.T) {
 	d := openRecording(t, fixture.OpenRealTrace(t, "children"), Options{NoQuiz: true})
 	d.stepUntil("c1 releases the lock")
+	d.m.opts.NoQuiz = false // the question is behind, and its answer is to be shown
 	d.press("right").expectWhole("wake up", "c2 now holds the lock", "all the waiters")
 }
 

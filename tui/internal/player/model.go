@@ -53,7 +53,7 @@ import (
 type Options struct {
 	Context context.Context // cancels background work; may be nil
 	Look    *look.Look
-	NoQuiz  bool   // skip quiz questions
+	NoQuiz  bool   // show neither the quiz's questions nor its answers
 	Editor  string // external editor command; "" for the built-in editor
 	Locks   string // directory for edited copies of locks, or ""
 	// After returns the lesson that follows the given one on the selected learning path, or "" if there is none. It is
@@ -310,5 +310,6 @@ func (m *Model) updateMoment(moment *pane.Moment, cursor *trace.Cursor, step sce
 	moment.Rec, moment.Cursor, moment.From, moment.NarrateFrom, moment.Repeaters = b.rec, cursor, step.From, step.NarrateFrom, step.Repeaters
 	moment.Look, moment.Narrator = m.look, story.Of(b.rec.Trace)
 	moment.Follow, moment.Filter, moment.Causes = b.follow, m.filter, m.showCauses
+	moment.NoQuestions = m.opts.NoQuiz
 	return moment
 }

@@ -1,6 +1,7 @@
 package player
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -81,14 +82,19 @@ func (n narration) explanationLines(w int) []string {
 // explanation returns the full explanation of the current step.
 func (n narration) explanation() string {
 	switch {
-	case n.primerIsOpening() && n.predictions.isSkipped: // no dialog asks the question, so the step's text does
-		return n.primer() + "\n" + n.why.Text(n.moment)
-	case n.primerIsOpening():
+	case n.primerIsOpening() && !n.predictions.isSkipped:
 		return n.primer()
 	case n.opening() != "":
 		return n.opening()
+	case n.opensWithSkippedQuestion():
+		return cmp.Or(n.primer(), walkthrough.Opening(n.branch.rec), n.why.Text(n.moment))
 	}
 	return i18n.JoinSentences(n.primer(), n.why.Text(n.moment))
+}
+
+// opensWithSkippedQuestion reports whether the current step is the first, and has only a question that is not asked.
+func (n narration) opensWithSkippedQuestion() bool {
+	return n.predictions.isSkipped && n.branch.stepIndex() == 0 && playback.OnlyAsks(n.branch.rec, 0)
 }
 
 // opening returns the text that the current step shows before its question or while real clients start, or "".
@@ -125,7 +131,7 @@ func (n narration) fitText(w, h int) (lines []string, definesTerm bool) {
 // shortenedText fits a step into a box that is too small for it. The explanation keeps at least half of the lines if it
 // needs them, and the key bar then offers the full text.
 func (n narration) shortenedText(prompts []string, w, h int) []string {
-	if n.opening() != "" {
+	if n.opening() != "" || n.opensWithSkippedQuestion() {
 		return cells.WrapWithin(n.look.Transliterate(n.explanation()), w, h, n.look.Signs.Ellipsis)
 	}
 	height := min(len(n.explanationLines(w)), max(h-len(prompts), (h+1)/2))
@@ -218,7 +224,7 @@ func (n narration) stepLog() (log []string) {
 	at := n.moment
 	narrator := at.Narrator
 	narrator.Detailed = true
-	for line := range playback.StepLog(narrator, at.Trace(), at.From, at.N()) {
+	for line := range playback.StepLog(narrator, at.Trace(), at.From, at.N(), at.OmitsQuestionAt) {
 		if len(log) == maxLogLines {
 			log = append(log, format(n.look, "log.more"))
 			break

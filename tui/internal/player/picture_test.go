@@ -217,7 +217,7 @@ func TestLongSummaryScrollsBeneathThePicture(t *testing.T) {
 
 func TestMoveFromSummaryAppliesToTheStepShown(t *testing.T) {
 	openSmall(t, "session-expiry").press("G", "f").expect("step 6/9", "what if", "STALE HOLDER")
-	openSmall(t, "queue").press("G").click("○ c4").expect("step 7/14", "[c4]", "crash c4")
+	openSmall(t, "queue").press("G").click("○ c4").expect("steps 6–7/14", "[c4]", "crash c4")
 	openSmall(t, "queue").press("G", "left", "f").expect("step 14/14", "what if")
 }
 

@@ -17,7 +17,7 @@ func (m *Model) awaitsPrediction() bool {
 // askPending opens the most recent question that can still be answered.
 func askPending(m *Model) tea.Cmd {
 	m.autoplay.pause()
-	if i, ok := m.currentBranch().quiz.LatestPending(m.currentBranch().eventCount()); ok {
+	if i, ok := m.predictions().openQuestion(); ok {
 		m.overlay = m.predictions().ask(i)
 	} else {
 		m.notice = quiz.Format(m.look, "none")

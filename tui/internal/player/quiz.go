@@ -1,7 +1,6 @@
 package player
 
 import (
-	"slices"
 	"strconv"
 
 	tea "charm.land/bubbletea/v2"
@@ -34,6 +33,14 @@ func (p predictions) questionBetween(from, to int) (int, bool) {
 func (p predictions) dueQuestion() (int, bool) {
 	b := p.branch
 	return p.questionBetween(b.step.From, b.eventCount())
+}
+
+// openQuestion returns the index of the most recent question that can still be answered.
+func (p predictions) openQuestion() (int, bool) {
+	if p.isSkipped {
+		return 0, false
+	}
+	return p.branch.quiz.LatestPending(p.branch.eventCount())
 }
 
 func (p predictions) questionIsDue() bool {
@@ -156,12 +163,10 @@ func (*quizDialog) replacesExplanation() bool { return true }
 
 // feedback renders the results of the questions that the current step resolves.
 func (p predictions) feedback(w int) []string {
-	b := p.branch
-	sheet := b.quiz
 	if p.isSkipped {
-		sheet = withBriefAnswers(*sheet)
+		return nil
 	}
-	return sheet.Verdicts(p.look, b.eventCount(), w)
+	return p.branch.quiz.Verdicts(p.look, p.branch.eventCount(), w)
 }
 
 // receipt says in at most w cells that an answer awaits its result. It returns "" if none does, or if there is no room.
@@ -176,20 +181,6 @@ func (p predictions) receipt(w int) string {
 		}
 	}
 	return ""
-}
-
-// withBriefAnswers returns a copy of a sheet for a user who skips the quiz. The narration has posed each question and explains
-// the outcome, so an unanswered question needs only its answer.
-func withBriefAnswers(sheet quiz.Sheet) *quiz.Sheet {
-	sheet.Questions = slices.Clone(sheet.Questions)
-	sheet.Replies = slices.Clone(sheet.Replies)
-	for i, reply := range sheet.Replies {
-		if reply.Given == "" {
-			sheet.Replies[i].Asked = true
-			sheet.Questions[i].Because = ""
-		}
-	}
-	return &sheet
 }
 
 // score formats the quiz score for the questions that the first events resolve. It returns "" if the user has

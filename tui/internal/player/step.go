@@ -23,7 +23,7 @@ func nextStep(m *Model) tea.Cmd {
 	if b.atEnd() {
 		return m.stepPastEnd()
 	}
-	index := b.nextShown(b.steps.indexOf(b.eventCount()+1), 1)
+	index := filter.nextStop(b.steps.indexOf(b.eventCount()+1), 1)
 	if filter.isSet() {
 		n, ok := filter.search(b.eventCount(), 1)
 		index = b.steps.indexOf(n)
@@ -43,7 +43,7 @@ func prevStep(m *Model) tea.Cmd {
 	filter := m.stepFilter()
 	b := m.currentBranch()
 	m.autoplay.pause()
-	index := b.nextShown(b.stepIndex()-1, -1)
+	index := filter.nextStop(b.stepIndex()-1, -1)
 	if index < 0 {
 		m.notice = m.format("notice.start")
 		return nil

@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"lockstep/internal/analysis/story"
+	"lockstep/internal/presentation/playback"
 	"lockstep/internal/presentation/walkthrough"
 	"lockstep/trace"
 )
@@ -12,6 +13,8 @@ import (
 type stepFilter struct {
 	branch *branch
 	text   string
+
+	skipsQuiz bool
 }
 
 // isSet reports whether a text filter is set or a client is followed.
@@ -29,13 +32,53 @@ func (f stepFilter) label() string {
 	return strings.Join(parts, ", ")
 }
 
+// passesOver reports whether stepping skips the step with an index, whatever it mentions.
+func (f stepFilter) passesOver(i int) bool {
+	if f.skipsQuiz {
+		return playback.IsPassedOverWithoutQuiz(f.branch.rec, i)
+	}
+	return playback.IsPassedOver(f.branch.rec, i)
+}
+
+// nextStop returns the first step from i on, in a direction, that is not passed over. The steps on the way count as visited.
+func (f stepFilter) nextStop(i, direction int) int {
+	for f.passesOver(i) {
+		f.branch.markVisited(i)
+		i += direction
+	}
+	return i
+}
+
+// firstCovered returns the index of the first step that the screen stands for, so that the header skips no number.
+func (f stepFilter) firstCovered() int {
+	b := f.branch
+	i := b.stepIndex()
+	if b.step.From > b.steps.at(i).From { // the user is stepping by event
+		return i
+	}
+	i = b.firstShownIndex()
+	for f.skipsQuiz && f.passesOver(i-1) {
+		i--
+	}
+	return i
+}
+
+// mayCoverSeveral reports whether some screen of the branch may stand for several steps.
+func (f stepFilter) mayCoverSeveral() bool {
+	b := f.branch
+	return b.passesOverSteps || f.skipsQuiz && b.hasQuestionStep
+}
+
+// omits reports whether an event asks a question that the user skips.
+func (f stepFilter) omits(event int) bool { return f.skipsQuiz && playback.AsksAt(f.branch.rec, event) }
+
 // eventStop reports whether nextEvent and prevEvent should halt at event count n. If so, it also returns the number of
 // the first event to show as new, which is normally n-1. If a step without notable events ends at n, the whole step is
 // shown as new.
 func (f stepFilter) eventStop(n int) (from int, ok bool) {
 	b := f.branch
 	if e := b.cursor.At(n - 1); b.isNotable(&e) {
-		return n - 1, f.passesFollow(&e)
+		return n - 1, f.passesFollow(&e) && !f.omits(e.N)
 	}
 	step := b.steps.at(b.steps.indexOf(n))
 	if step.End != n || f.isSet() {
@@ -98,7 +141,7 @@ func (f stepFilter) searchBackward(n int) (int, bool) {
 // nextMatches advances c by one event and reports whether that event matches the filters.
 func (f stepFilter) nextMatches(c *trace.Cursor, narrator story.Narrator) bool {
 	e, ok := c.Next()
-	if !ok || !f.passesFollow(e) {
+	if !ok || !f.passesFollow(e) || f.omits(e.N) {
 		return false
 	}
 	line, ok := narrator.Line(c, e)

@@ -115,7 +115,7 @@ func TestClockShowsEventTime(t *testing.T) {
 
 func TestSeekPrompt(t *testing.T) {
 	d := openLesson(t, "session-expiry", Options{NoQuiz: true})
-	d.press("t").expect("Enter a step number (31)", "8s").press("5", "enter").expect("step 5/")
+	d.press("t").expect("Enter a step number (31)", "8s").press("6", "enter").expect("step 6/")
 	d.press("t", "7", ".", "0", "0", "4", "s", "enter").expect("t=7.004s")
 	d.press("t", "9", "9", "9", "enter").expect("step 9/9", "There is no step 999. This run has steps 1 to 9.")
 	d.press("t", "x", "enter").expect("not a step number")
@@ -134,7 +134,7 @@ func TestFilterAndFollow(t *testing.T) {
 	}
 	d.expect("only “delete”").press("esc").expectAbsent("only “delete”")
 	d.press("g", "F").expect("Following c1")
-	for range 6 {
+	for range 5 {
 		d.press("right")
 		if !stepInvolves(d, "c1") {
 			t.Fatalf("a step without c1, at %d", d.m.currentBranch().eventCount())

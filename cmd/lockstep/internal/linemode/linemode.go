@@ -52,7 +52,7 @@ type stepper struct {
 // Run steps through a recording under the control of commands that it reads from the input. It continues until the
 // recording or the input ends, and returns [ErrQuit] if the user quits.
 func Run(ctx context.Context, in io.Reader, out io.Writer, rec *scenarios.Recording, o Options) error {
-	s := &stepper{Options: o, out: out, rec: rec, steps: shownSteps(rec), cursor: rec.Trace.Cursor(), narrator: story.Of(rec.Trace)}
+	s := &stepper{Options: o, out: out, rec: rec, steps: shownSteps(rec, o), cursor: rec.Trace.Cursor(), narrator: story.Of(rec.Trace)}
 	s.narrator.Detailed = o.Detail
 	if course.IsLesson(rec.Plan.Scenario) {
 		s.terms = walkthrough.Terms(rec)
@@ -67,9 +67,13 @@ func Run(ctx context.Context, in io.Reader, out io.Writer, rec *scenarios.Record
 }
 
 // shownSteps returns the steps at which stepping stops.
-func shownSteps(rec *scenarios.Recording) (steps []scenarios.Step) {
+func shownSteps(rec *scenarios.Recording, o Options) (steps []scenarios.Step) {
+	isPassedOver := playback.IsPassedOver
+	if o.NoQuiz {
+		isPassedOver = playback.IsPassedOverWithoutQuiz
+	}
 	for i := range rec.Steps() {
-		if !playback.IsPassedOver(rec, i) {
+		if !isPassedOver(rec, i) {
 			steps = append(steps, playback.Shown(rec, i))
 		}
 	}
@@ -171,7 +175,7 @@ func (s *stepper) printStep() {
 	step := s.steps[s.current-1]
 	s.cursor.Seek(step.End)
 	note, _ := playback.OverholdNote(s.rec, step.From, step.End)
-	text := i18n.JoinSentences(step.Explain(s.narrator, s.cursor), note)
+	text := i18n.JoinSentences(s.explain(step), note)
 	if step.End == 0 { // the player's opening text mentions an arrow key, which does not work here
 		text = stepText.T("begin")
 	}
@@ -193,6 +197,15 @@ func (s *stepper) printStep() {
 	}
 }
 
+// explain returns the explanation of the step that ends at the cursor.
+func (s *stepper) explain(step scenarios.Step) string {
+	reasons := s.narrator.Step(s.cursor, step.From, step.NarrateFrom, step.Repeaters)
+	if s.NoQuiz {
+		reasons = playback.Statements(s.rec, reasons, s.cursor)
+	}
+	return reasons.String()
+}
+
 // definition defines the term that a step of a lesson introduces, or returns "".
 func (s *stepper) definition(step scenarios.Step) string {
 	if t, ok := course.NewTerm(s.terms, step.From, step.End); ok {
@@ -203,7 +216,8 @@ func (s *stepper) definition(step scenarios.Step) string {
 
 // printMessages prints the transcript lines for the events of the current step.
 func (s *stepper) printMessages() {
-	for line := range playback.StepLog(s.narrator, s.rec.Trace, s.steps[s.current-1].From, s.cursor.N()) {
+	isSkippedQuestion := func(event int) bool { return s.NoQuiz && playback.AsksAt(s.rec, event) }
+	for line := range playback.StepLog(s.narrator, s.rec.Trace, s.steps[s.current-1].From, s.cursor.N(), isSkippedQuestion) {
 		fmt.Fprintln(s.out, " ", line)
 	}
 }

@@ -78,13 +78,22 @@ func (r *run) hasAnswered() bool {
 	return r.question().RevealedAt > 0 && r.question().RevealedAt <= r.cursor.N()
 }
 
-// ask makes s the screen of the question, which includes the narration just before it.
-func (s *Screen) ask(runs []*run) {
-	s.Asks = true
+// preparation returns the narration just before the question, or "".
+func (r *run) preparation() string {
+	if e := r.cursor.At(max(0, r.question().Event-1)); r.isNarration(&e) {
+		return i18n.Text(e.Text)
+	}
+	return ""
+}
+
+func (r *run) preparesQuestion() bool { return r.preparation() != "" }
+
+// narrateQuestion makes s the screen of the question. It has the narration just before that, and the question itself if s asks it.
+func (s *Screen) narrateQuestion(runs []*run) {
 	for _, r := range runs {
-		text := i18n.Text(r.question().Ask)
-		if e := r.cursor.At(max(0, r.question().Event-1)); r.isNarration(&e) {
-			text = i18n.JoinSentences(i18n.Text(e.Text), text)
+		text := r.preparation()
+		if s.Asks {
+			text = i18n.JoinSentences(text, i18n.Text(r.question().Ask))
 		}
 		s.Notes = append(s.Notes, Note{Run: r.index, Text: text})
 	}
