@@ -155,6 +155,22 @@ func TestRealLesson(t *testing.T) {
 		r.grow("A third client waits.", "Correct", feedback)
 		r.press("right", "The queue is fair.")
 	})
+	t.Run("reader who types ahead", func(t *testing.T) {
+		r := watchSnapshots(t, snapshots)
+		r.pressEach("right right enter") // the first of them leads from the goal to the first step
+		r.grow("step 2/", "what do you think?", "Who is next?")
+	})
+	t.Run("reader who types ahead of the run", func(t *testing.T) {
+		r := &replayedRun{snapshots: snapshots}
+		r.driver = &driver{T: t, App: Watch(t.Context(), r, Options{NoQuiz: true})}
+		r.send(tea.WindowSizeMsg{Width: 160, Height: 40})
+		r.pressEach("right right right right")
+		r.grow()
+		r.grow()
+		if step, _ := r.top().(*livePlayer).Step(); step < 4 {
+			t.Errorf("four keys lead to step %d", step)
+		}
+	})
 	t.Run("run that is already over", func(t *testing.T) {
 		watchSnapshots(t, snapshots[len(snapshots)-1:]).press("x", "step 1/")
 	})

@@ -94,6 +94,7 @@ func (a *App) handleLoaded(l *loading.Model, done loading.Done) tea.Cmd {
 		}
 		return tea.Quit
 	}
+	a.typed = l.Typed.Take()
 	if onLoad != nil {
 		return onLoad(done.Rec)
 	}

@@ -57,6 +57,9 @@ func (a *App) showRecorded(done overviewscreen.Recorded) tea.Cmd {
 	case done.Err != nil:
 		return a.fail(done.Err)
 	}
+	if recorder, ok := a.top().(*overviewscreen.Recorder); ok {
+		a.typed = recorder.Typed.Take()
+	}
 	a.screens = nil
 	return a.push(overviewscreen.New(done.Runs, overviewscreen.Options{Look: a.look, NoQuiz: a.opts.NoQuiz, Missing: done.Missing}))
 }

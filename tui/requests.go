@@ -32,6 +32,7 @@ func (a *App) handleRequest(msg tea.Msg) (cmd tea.Cmd, handled bool) {
 		return a.openLibrary(), true
 	case library.Play:
 		a.lesson = msg.Lesson
+		a.typed = a.top().(*library.Model).EndLoading()
 		return a.play(msg.Rec), true
 	case loading.Done:
 		if l, ok := a.top().(*loading.Model); ok {

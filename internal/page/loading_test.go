@@ -69,6 +69,20 @@ func TestLoadingLinkIsNotOverwritten(t *testing.T) {
 	})
 }
 
+func TestStepsAreKeptWhileLinkLoads(t *testing.T) {
+	inSetting(t, servedDesktop, func(b *browser, site string) {
+		b.holdDownload()
+		b.navigate(site + "queue.html" + crashedWaiter)
+		b.awaitText("#why", "Loading")
+		for _, key := range []string{"ArrowLeft", "ArrowLeft", "ArrowRight", "ArrowLeft"} {
+			b.key(key)
+		}
+		run(b, chromedp.Evaluate[bool](`resumeDownload(), true`))
+		b.awaitMoves("crash c3")
+		b.awaitStep(3)
+	})
+}
+
 func TestFailedLinkIsNotOverwritten(t *testing.T) {
 	inSetting(t, servedDesktop, func(b *browser, site string) {
 		b.navigate(withFile(t, site, "simulator.js", "") + "queue.html" + crashedWaiter)

@@ -598,12 +598,31 @@ const keyActions = {
   "next-message": () => stepMessage(1), "previous-message": () => stepMessage(-1),
   view: switchView, play: () => playback.toggle(), limits, copy,
 };
+
+/** The steps that the user has asked for while a run loads. */
+const keptSteps = [];
+
+/** Keeps an action for the run that is loading, if it steps. Esc discards the earlier ones. */
+function keepStep(action) {
+  if (action === "back") keptSteps.length = 0;
+  if (["next", "proceed", "previous", "first", "last"].includes(action)) keptSteps.push(action);
+}
+
+/** Takes the kept steps. It drops the rest at a question, which the user has not seen. */
+function takeKeptSteps() {
+  for (const action of keptSteps.splice(0)) {
+    const isAsking = overview ? overview.screens[overview.index]?.asks : open(place) !== undefined && !showsOpening();
+    if (isAsking) return;
+    keyActions[action]();
+  }
+}
+
 addEventListener("keydown", e => {
   const typing = e.target.matches("input:not([type=range]), #editor"), pressing = [" ", "Enter"].includes(e.key) && e.target.matches("button, a, select, summary");
   if (e.defaultPrevented || e.ctrlKey || e.altKey || e.metaKey || typing || pressing) return;
   const action = lessonUI.actionOf("page-player", e.key);
   if ($("about").open) return action === "leave" && $("about").close();
-  if (awaited && !["copy", "help", "leave", "edit"].includes(action)) return;
+  if (awaited && !["copy", "help", "leave", "edit"].includes(action)) return keepStep(action);
   if (overview?.pressInQuestion(action)) return e.preventDefault();
   if (overview?.takes(action, e.key)) return;
   const choices = overview || open(place) === undefined ? [] : [...document.querySelectorAll("#why div.choices button")];

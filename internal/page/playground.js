@@ -80,11 +80,13 @@ function cover(...inside) {
 async function awaitRun(load) {
   const { signal } = navigation;
   setAwaited(true);
+  keptSteps.length = 0; // they were meant for another run
   playback.setPlaying(false);
   describe();
   const patience = setTimeout(() => awaited && !signal.aborted && cover(make("p", "faint", say("loading"))), 300);
   try {
     await load({ signal, isBackground: () => Boolean(bench.mode) });
+    if (!signal.aborted && !bench.mode) takeKeptSteps();
   } catch (e) {
     const choices = make("p", "choices", button(say("link.retry"), () => visit()), link("#" + own.link, say("link.leave")));
     if (!signal.aborted) cover(wrong(new Error(say("link.failed", { why: e.message }))), choices);

@@ -26,6 +26,9 @@ type questionRef struct {
 	index int // index in the run's quiz sheet
 }
 
+// IsAsking reports whether a question is open.
+func (m *Model) IsAsking() bool { return m.prompt != nil }
+
 // findQuestions calls find for each run and returns the questions found. If find returns nothing for a run, that run
 // borrows the question found for another run, provided that it has the same question pending. Asking the same question
 // about both runs lets the user predict how they differ.

@@ -213,12 +213,13 @@ func (m *Model) handleRecorded(done loading.Done) tea.Cmd {
 	if done.Of != m.loading {
 		return nil
 	}
-	m.loading = nil
 	switch {
 	case errors.Is(done.Err, context.Canceled):
+		m.loading = nil
 		m.setNotice("stopped")
 		return nil
 	case done.Err != nil:
+		m.loading = nil
 		m.showError(i18n.ErrorText(done.Err))
 		return nil
 	}
@@ -230,4 +231,12 @@ func (m *Model) handleRecorded(done loading.Done) tea.Cmd {
 		m.progress.Reach(lesson, progress.Opened) // the app reports a failure
 	}
 	return func() tea.Msg { return Play{done.Rec, lesson} }
+}
+
+// EndLoading returns what the user has typed since starting a run. The app must call it when it receives [Play]. Until then, the
+// browser keeps the keys, because they are meant for the run.
+func (m *Model) EndLoading() []tea.Msg {
+	typed := m.loading.Typed.Take()
+	m.loading = nil
+	return typed
 }

@@ -77,6 +77,7 @@ func (d *driver) play() Play {
 	if cmd == nil {
 		d.Fatalf("no run is played:\n%s", d.screen())
 	}
+	d.EndLoading()
 	return cmd().(Play)
 }
 

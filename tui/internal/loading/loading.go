@@ -33,6 +33,8 @@ type Done struct {
 
 // Model records one run. It can also serve as a minimal progress screen.
 type Model struct {
+	Typed TypeAhead
+
 	plan   *scenarios.Plan
 	seed   uint64
 	look   *look.Look
@@ -88,22 +90,17 @@ func (m *Model) Cancel() { m.cancel(context.Canceled) }
 // Busy returns true, so that Ctrl-C cancels the recording instead of quitting.
 func (m *Model) Busy() bool { return true }
 
-// Update handles a message. It schedules the next refresh on a tick, and cancels the recording if the user presses Esc,
-// "q" or Ctrl-C.
+// Update handles a message. It schedules the next refresh on a tick, cancels the recording if the user presses Esc,
+// "q" or Ctrl-C, and keeps any other key.
 func (m *Model) Update(msg tea.Msg) tea.Cmd {
-	if m.help.Update(msg, keys.Waiting) {
+	if m.help.Update(msg, keys.Waiting) || m.Typed.Keep(msg) {
 		return nil
 	}
-	switch msg := msg.(type) {
-	case tick:
-		if msg.model == m && m.ctx.Err() == nil {
-			return m.scheduleTick()
-		}
-	case tea.KeyPressMsg:
-		switch keys.Waiting.ActionOf(msg.String()) {
-		case keys.Back, keys.Leave, keys.Interrupt:
-			m.Cancel()
-		}
+	if Cancels(msg) {
+		m.Cancel()
+	}
+	if t, ok := msg.(tick); ok && t.model == m && m.ctx.Err() == nil {
+		return m.scheduleTick()
 	}
 	return nil
 }

@@ -90,7 +90,7 @@ func (m *Model) keys() *keys.Screen {
 	switch {
 	case m.about != nil:
 		return keys.Pager
-	case m.isAsking():
+	case m.IsAsking():
 		return keys.Question
 	}
 	return keys.Overview
@@ -131,7 +131,7 @@ func (m *Model) handleKey(key string) tea.Cmd {
 		return m.open(key, pending)
 	case pending != keys.None && action == keys.Back:
 		return nil
-	case m.isAsking() && m.handleQuestionKey(action, key):
+	case m.IsAsking() && m.handleQuestionKey(action, key):
 		return nil
 	}
 	switch action {

@@ -22,7 +22,8 @@ type prediction struct {
 // choiceList names the click targets of the choices, which are numbered through all runs.
 const choiceList = "choice"
 
-func (m *Model) isAsking() bool {
+// IsAsking reports whether the question is open.
+func (m *Model) IsAsking() bool {
 	return !m.atSummary() && m.current().Asks && !m.prediction.isSubmitted
 }
 
@@ -80,7 +81,7 @@ func (p *prediction) pick(run, choice int) {
 }
 
 func (m *Model) clickChoice(hit click.Hit) {
-	if hit.List == choiceList && m.isAsking() {
+	if hit.List == choiceList && m.IsAsking() {
 		n := len(m.overview.Question.Choices)
 		m.prediction.pick(hit.Index/n, hit.Index%n)
 	}

@@ -14,6 +14,7 @@ import (
 	"lockstep/internal/text/keys"
 	"lockstep/scenarios"
 	"lockstep/tui/internal/help"
+	"lockstep/tui/internal/loading"
 )
 
 // A Source says where one run of an overview is recorded.
@@ -34,6 +35,8 @@ type Recorded struct {
 
 // A Recorder is the progress screen that records all runs of an overview at the same time.
 type Recorder struct {
+	Typed loading.TypeAhead
+
 	sources []Source
 	stages  []atomic.Value // the message key of each run's progress
 	seed    uint64
@@ -124,17 +127,14 @@ func (r *Recorder) SetSize(w, h int) { r.w, r.h = max(0, w), max(0, h) }
 
 // Update handles a message.
 func (r *Recorder) Update(message tea.Msg) tea.Cmd {
-	if r.help.Update(message, keys.Waiting) {
+	if r.help.Update(message, keys.Waiting) || r.Typed.Keep(message) {
 		return nil
 	}
-	switch message := message.(type) {
-	case recorderTick:
+	if loading.Cancels(message) {
+		r.cancel(nil)
+	}
+	if _, ok := message.(recorderTick); ok {
 		return scheduleTick()
-	case tea.KeyPressMsg:
-		switch keys.Waiting.ActionOf(message.String()) {
-		case keys.Back, keys.Leave, keys.Interrupt:
-			r.cancel(nil)
-		}
 	}
 	return nil
 }

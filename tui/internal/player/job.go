@@ -69,6 +69,9 @@ func runJob[R any](m *Model, j *job, work func(context.Context, func(events int)
 			cmds := []tea.Cmd{done(m, result, err)}
 			if err == nil { // otherwise the keys were meant for another screen, and would hide the error
 				for _, k := range j.typed {
+					if m.IsAsking() { // the user has not seen the question
+						break
+					}
 					cmds = append(cmds, m.handleKey(k))
 				}
 			}

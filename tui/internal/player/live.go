@@ -101,6 +101,14 @@ func (m *Model) resumeReader(b, old *branch) tea.Cmd {
 	return nextStep(m)
 }
 
+// AwaitsStep reports whether the user has asked for a step of a live run that has yet to happen.
+func (m *Model) AwaitsStep() bool {
+	return m.tree.showsLiveRun() && m.notice == m.format("notice.live")
+}
+
+// AwaitsFirstStep is like [Model.AwaitsStep] for a run that is still starting.
+func (m *Model) AwaitsFirstStep() bool { return m.AwaitsStep() && m.currentBranch().awaitsOpening() }
+
 // awaitsOpening reports whether the script has yet to reach the narration that ends its first step.
 func (b *branch) awaitsOpening() bool {
 	narrates := func(s scenarios.ScriptStep) bool { return s.Kind == scenarios.Say || s.Kind == scenarios.Predict }

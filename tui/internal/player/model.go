@@ -181,6 +181,15 @@ func (m *Model) Busy() bool {
 	return isRunning
 }
 
+// IsAsking reports whether a question is open: one of the quiz, or one that asks for consent.
+func (m *Model) IsAsking() bool {
+	switch m.overlay.(type) {
+	case *quizDialog, *confirmDialog:
+		return true
+	}
+	return false
+}
+
 // OffersUndo reports whether Ctrl-Z undoes an edit instead of suspending the program.
 func (m *Model) OffersUndo() bool { return m.isEditing() }
 
