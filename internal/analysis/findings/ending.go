@@ -19,7 +19,7 @@ const (
 	Blocked      EndingKind = "blocked"       // a client waits after every fault has ended, and nothing will end its wait
 	BlockedUntil EndingKind = "blocked-until" // clients waited until Lockstep ended a fault, or let an idle client continue
 	Recovered    EndingKind = "recovered"     // the lock kept working, or had a stale holder but no overlap
-	Unserved     EndingKind = "unserved"      // no client is blocked, but none has tested the lock since the last fault
+	Unserved     EndingKind = "unserved"      // no client is blocked, but none has acquired the lock since the last fault
 )
 
 // MaxAwaitedLease is the longest lease whose expiry a run that is played out waits for.
@@ -86,6 +86,7 @@ type Ending struct {
 	BeganBeforeMove bool `json:"-"` // an Unsafe run had too many holders or had lost an update by the user's first move
 	NeedsNoMove     bool `json:"-"` // the run has the same bad ending without the user's moves
 	IsFenced        bool `json:"-"` // the account rejected a stale holder of an Unsafe run, and lost no update
+	WasOnlyReleased bool `json:"-"` // after the last fault of an Unserved run, clients released the lock, but none acquired it
 }
 
 // A Keeper is the reason why a claim that no client will release still exists.

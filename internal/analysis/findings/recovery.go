@@ -21,9 +21,14 @@ func (j *judge) endUnblocked(e *Ending) {
 		e.Kind = Unserved
 		return
 	}
+	e.Stale = j.staleHolders()
+	if e.Stale == nil && j.isUnacquiredSinceLastFault() { // a release does not show that the next client would get the lock
+		e.Kind = Unserved
+		e.WasOnlyReleased = true
+		return
+	}
 	e.Kind = Recovered
 	e.Served = served
-	e.Stale = j.staleHolders()
 	if e.Stale != nil { // nothing that follows would show that the lock has worked
 		return
 	}
@@ -91,16 +96,29 @@ func endsFault(e trace.Event) bool {
 	return e.Kind == trace.Fault && fault.Fault{Kind: e.Fault, By: e.By}.EndsFault()
 }
 
-// lastDisturbance returns the last fault that is no recovery, or the user's first move if that is later.
-func (j *judge) lastDisturbance() int {
+// lastFault returns the event of the last fault that is no recovery, and reports whether there is one.
+func (j *judge) lastFault() (event int, ok bool) {
 	c := j.Trace.Cursor()
 	for _, l := range slices.Backward(j.summary.Landmarks) {
 		isFault := l.Kind == trace.FaultMark || l.Kind == trace.CrashMark
 		if isFault && !endsFault(c.At(l.Event)) {
-			return max(l.Event, j.PlayOut.FirstMove)
+			return l.Event, true
 		}
 	}
-	return j.PlayOut.FirstMove
+	return 0, false
+}
+
+// lastDisturbance returns the last fault, or the user's first move if that is later.
+func (j *judge) lastDisturbance() int {
+	event, _ := j.lastFault()
+	return max(event, j.PlayOut.FirstMove)
+}
+
+// isUnacquiredSinceLastFault reports whether the run has a fault after which no client acquires the lock.
+func (j *judge) isUnacquiredSinceLastFault() bool {
+	event, hasFault := j.lastFault()
+	_, isAcquired := j.nextAcquisition(event)
+	return hasFault && !isAcquired
 }
 
 // followHolders reports whether an acquire or a release succeeds from an event on. It also returns the vacancies that end after the

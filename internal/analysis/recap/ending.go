@@ -132,8 +132,8 @@ func (e endingWriter) unserved() []string {
 		return []string{lead, e.lostQuorum(), e.leftover()}
 	case e.Keeper != findings.NoKeeper:
 		return []string{e.words.T("unserved.leftover"), e.leftover()}
-	case slices.ContainsFunc(e.Errors, wasAcquiring):
-		return []string{e.words.T("unserved.failed")}
+	case e.WasOnlyReleased, slices.ContainsFunc(e.Errors, wasAcquiring):
+		return []string{e.words.T("unserved.unacquired")}
 	}
 	return []string{e.words.T("unserved")}
 }
