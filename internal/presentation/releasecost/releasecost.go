@@ -34,13 +34,14 @@ type Bar struct {
 	Cost
 }
 
-// A Run holds the bars of one run. Join and Bars add up to Total.
+// A Run holds the bars of one run. Join, Other and Bars add up to Total.
 type Run struct {
-	Join  Cost  `json:"join"` // before the first release
+	// Join is the cost of queueing all clients, and Other the rest of what is sent before the first release. If the two cannot
+	// be told apart, Other has both.
+	Join  Cost  `json:"join"`
+	Other Cost  `json:"other"`
 	Bars  []Bar `json:"bars"`
 	Total Cost  `json:"total"`
-
-	isPlainJoin bool // all clients join before the first release, and send nothing else
 }
 
 // Releases returns the events at which the releases of a run start. It reads only the trace's summary.
@@ -60,16 +61,15 @@ func HasTrend(t *trace.Trace) bool { return t.Kept() && len(Releases(t)) >= minR
 // run it in the background. It fails only if ctx is done.
 func Of(ctx context.Context, t *trace.Trace) (*Run, error) {
 	total := costAt(t.Head())
-	r := &Run{Join: total, Total: total}
-	s := t.Summary()
-	r.isPlainJoin = !s.Polled && !s.Unqueued && len(s.Faults) == 0
+	r := &Run{Other: total, Total: total}
 	releases := Releases(t)
 	if len(releases) == 0 {
 		return r, nil
 	}
+	r.Join = joiningCost(t, releases[0])
 	c := t.Cursor()
 	c.Seek(releases[0])
-	r.Join = costAt(c.State())
+	r.Other = costAt(c.State()).minus(r.Join)
 	for i, start := range releases {
 		if err := ctx.Err(); err != nil {
 			return nil, err
@@ -97,7 +97,7 @@ func countWaiters(s *trace.State) (n int) {
 	return n
 }
 
-// TotalAfter returns the cost of joining and of the first n releases.
+// TotalAfter returns the cost up to the end of the first n releases.
 func (r *Run) TotalAfter(n int) Cost {
 	total := r.Total
 	for _, b := range r.Bars[max(0, min(n, len(r.Bars))):] {

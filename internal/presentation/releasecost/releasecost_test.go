@@ -3,6 +3,7 @@ package releasecost
 import (
 	"context"
 	"errors"
+	"fmt"
 	"slices"
 	"testing"
 
@@ -71,7 +72,8 @@ func TestBarsAddUpToTotals(t *testing.T) {
 			rec := recordSource(t, source)
 			r := barsOf(t, rec)
 			bars += len(r.Bars)
-			parts := []Cost{r.Join}
+			beforeReleases := r.TotalAfter(0)
+			parts := []Cost{beforeReleases}
 			for _, b := range r.Bars {
 				parts = append(parts, b.Cost)
 			}
@@ -79,7 +81,7 @@ func TestBarsAddUpToTotals(t *testing.T) {
 				t.Fatalf("got %v, want %v for\n%s", parts, want, source)
 			}
 			want := Cost{rec.Result.Requests["total"], rec.Result.WatchEvents}
-			if r.Total != want || r.TotalAfter(0) != r.Join {
+			if r.Total != want || beforeReleases.minus(r.Other) != r.Join {
 				t.Fatalf("%+v does not add up to %v for\n%s", r, want, source)
 			}
 		}
@@ -105,8 +107,38 @@ func TestHerdFallsAndQueueIsFlat(t *testing.T) {
 
 func TestRejoiningIsNotCalledJoining(t *testing.T) {
 	rec := recordSource(t, "title: Rounds\nlock: queue\nprocesses: 3\njob: {rounds: 2, hold: 200ms}\nscript:\n  - start: all\n  - until: everybody done\n")
-	if got, want := barsOf(t, rec).JoinLabel(), "joining, waiting: 8"; got != want {
+	if got, want := barsOf(t, rec).JoinLabel(), "8 before release 1"; got != want {
 		t.Errorf("got %q, want %q", got, want)
+	}
+}
+
+func TestMovesAreNotCalledJoining(t *testing.T) {
+	const allWait, someWait = 104, 61 // event numbers in the lesson
+	for _, test := range []struct {
+		event      int
+		move, want string
+	}{
+		{allWait, "give+up+c3", "joining took 14; other: 3"},
+		{allWait, "crash+c3", "joining took 14; other: 2"},
+		{allWait, "close+c3", "joining took 14; other: 2"},
+		{allWait, "delete+/lock/lock-0000000002", "joining took 14; other: 3"},
+		{someWait, "give+up+c2", "17 before release 1"}, // other clients join afterwards
+	} {
+		link := fmt.Sprintf("lesson=queue,edition=2,move=%d+do+%s", test.event, test.move)
+		rec, _, err := scenarios.OpenLink(t.Context(), link, nil)
+		if err == nil {
+			rec, err = rec.Branch(t.Context(), rec.FinishMove(), nil)
+		}
+		if err != nil {
+			t.Fatalf("%s: %v", link, err)
+		}
+		r := barsOf(t, rec)
+		if got := r.JoinLabel(); got != test.want {
+			t.Errorf("%s: got %q, want %q", link, got, test.want)
+		}
+		if r.TotalAfter(0).minus(r.Other) != r.Join {
+			t.Errorf("%s: the parts of %+v do not add up", link, r)
+		}
 	}
 }
 

@@ -47,10 +47,14 @@ func (r *Run) TotalLabel(n int) string {
 
 // JoinLabel describes the part of the total that no bar shows, as in "joining took 299".
 func (r *Run) JoinLabel() string {
-	if !r.isPlainJoin {
-		return msg.T("join.waiting", "n", story.Thousands(r.Join.Requests))
+	join, other := story.Thousands(r.Join.Requests), story.Thousands(r.Other.Requests)
+	switch {
+	case r.Other.Requests == 0:
+		return msg.T("join", "n", join)
+	case r.Join.Requests == 0:
+		return msg.T("join.unknown", "n", other)
 	}
-	return msg.T("join", "n", story.Thousands(r.Join.Requests))
+	return msg.T("join.other", "n", join, "other", other)
 }
 
 // Factor formats the ratio of two counts to one decimal place. It returns false if the ratio is undefined or rounds to 1.

@@ -98,7 +98,7 @@ func TestRatioNamesTheHoldOfPolling(t *testing.T) {
 		t.Fatal(err)
 	}
 	d := openCharted(t, 140, 40, uitest.Record(t, "herd", "n", "3"), uitest.RecordScenario(t, polling)).finishWork()
-	d.press("G").wantText("polling (5s holds) sends 6.8× as many requests as herd.", "A longer hold would cost herd no more", "joining, waiting:")
+	d.press("G").wantText("polling (5s holds) sends 6.8× as many requests as herd.", "A longer hold would cost herd no more", "before release 1")
 }
 
 func TestNoChartGivesDeadlockAway(t *testing.T) {
