@@ -7,6 +7,11 @@ import (
 // Has reports whether there is a finding of one kind, whatever its status.
 func (r *Report) Has(kind Kind) bool { return len(r.All(kind)) > 0 }
 
+// EndsInDeadlock reports whether the run leaves a client in a deadlock.
+func (r *Report) EndsInDeadlock() bool {
+	return slices.ContainsFunc(r.Waits, func(w Wait) bool { return w.IsDeadlock })
+}
+
 // BesideEnding returns the violations that the ending of the run, which must have one, does not cover.
 func (r *Report) BesideEnding() (others []Finding) {
 	for _, f := range r.Violations() {

@@ -30,6 +30,7 @@ func OutcomeOf(p *scenarios.Plan, r *scenarios.Result, t *trace.Trace) RunOutcom
 		}
 	}
 	report := (&scenarios.FinishedRun{Plan: p, Result: r, Trace: t}).Findings()
+	o.IsDeadlock = report.EndsInDeadlock()
 	for _, f := range report.Violations() {
 		if o.other.count == 0 && !slices.Contains(countedKinds, f.Kind) {
 			o.other = remark{strings.ReplaceAll(string(f.Kind), "-", "_"), 1, recap.Finding(t, f)}

@@ -23,6 +23,8 @@ type RunOutcome struct {
 	GaveUp             int // attempts to acquire that the client ended, after a timeout or on an order
 	FailedAcquires     int // other attempts that ended without the lock
 
+	IsDeadlock bool // some of the Stuck clients are in a deadlock
+
 	other remark // the most serious violation that has no count of its own, such as one of FIFO order
 
 	// Each client that has started and has not crashed is counted in exactly one of these.
@@ -68,6 +70,9 @@ func (o RunOutcome) flaws() []remark {
 // describeStuck counts the clients that are proved to be stuck. If others wait too, it adds the total.
 func (o RunOutcome) describeStuck() string {
 	stuck := msg.N("outcome.stuck", o.Stuck)
+	if o.IsDeadlock {
+		stuck = msg.T("outcome.deadlock", "stuck", stuck)
+	}
 	if waiting := o.Stuck + o.Queued + o.Waiting; waiting > o.Stuck {
 		return i18n.JoinSentences(stuck, msg.T("outcome.stuck.total", "n", waiting))
 	}

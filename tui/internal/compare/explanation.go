@@ -112,15 +112,33 @@ func (m *Model) figures(results []*scenarios.Result, room int) []scenarios.Figur
 	figures := scenarios.Figures(results...)
 	last := len(figures) - 1
 	betweenServers := figures[last]
-	figures = figures[:last]
+	figures = append(m.deadlockFigures(), figures[:last]...)
+	afterRequests := len(figures)
 	isNonzero := func(value string) bool { return value != "0" }
 	if slices.ContainsFunc(betweenServers.Values, isNonzero) {
 		figures = append(figures, betweenServers)
 	}
 	if slices.ContainsFunc(notifications.Values, isNonzero) && len(figures) < room {
-		figures = slices.Insert(figures, last, notifications)
+		figures = slices.Insert(figures, afterRequests, notifications)
 	}
 	return figures
+}
+
+// deadlockFigures returns a row that says which runs end in a deadlock, unless none does or the outcomes say so.
+func (m *Model) deadlockFigures() []scenarios.Figure {
+	isDeadlocked := func(s *side) bool { return s.tally.outcome.IsDeadlock }
+	if m.showsConclusion() || !m.isTallied() || !slices.ContainsFunc(m.sides, isDeadlocked) {
+		return nil
+	}
+	row := scenarios.Figure{Label: m.format("deadlock")}
+	for _, s := range m.sides {
+		key := "deadlock.no"
+		if isDeadlocked(s) {
+			key = "deadlock.yes"
+		}
+		row.Values = append(row.Values, m.format(key))
+	}
+	return []scenarios.Figure{row}
 }
 
 // withChartKey adds the key for the chart to the title of a box, if the box hides a chart of comparable costs.

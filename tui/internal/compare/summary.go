@@ -17,6 +17,9 @@ import (
 // showsSummary reports whether the summary is on the screen.
 func (m *Model) showsSummary() bool { return m.prompt == nil && m.narrates() && m.atLastPage() }
 
+// showsConclusion reports whether the ratio or the outcomes precede the results.
+func (m *Model) showsConclusion() bool { return m.chart != nil && m.narrates() }
+
 // summaryRoom returns the number of lines that the text of the summary may take.
 func (m *Model) summaryRoom() int {
 	if m.hasBars() {

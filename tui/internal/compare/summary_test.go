@@ -62,14 +62,26 @@ func TestDeadlockEndsOnOutcomes(t *testing.T) {
 	d := openCharted(t, 80, 24, uitest.Record(t, "crash-persistent"), uitest.Record(t, "crash-ephemeral")).finishWork()
 	for _, size := range summarySizes {
 		d.SetSize(size[0], size[1])
-		d.press("G").wantText("✗ 3 clients are stuck", "✓ c1's session expired").wantNoText(chart, "w: chart", "as many requests", "left waiting")
+		d.press("G").wantText("✗ Deadlock: 3 clients are stuck", "✓ c1's session expired").wantNoText(chart, "w: chart", "as many requests", "left waiting")
 		d.press("w").wantText(chart)
+	}
+}
+
+func TestResultsWithoutOutcomesNameTheDeadlock(t *testing.T) {
+	d := &driver{t: t, Model: New(uitest.Record(t, "crash-ephemeral"), uitest.Record(t, "crash-persistent"), Options{NoQuiz: true})}
+	d.finishWork()
+	for _, size := range summarySizes {
+		d.SetSize(size[0], size[1])
+		screen := unwrap(d.press("G").screen())
+		if !strings.Contains(screen, unwrap("ends in a deadlock no yes")) && !strings.Contains(screen, "Deadlock:") {
+			t.Errorf("%v: the summary names no deadlock:\n%s", size, d.screen())
+		}
 	}
 }
 
 func TestOutcomeExplainsThePicture(t *testing.T) {
 	d := openCharted(t, 140, 40, uitest.Record(t, "crash-ephemeral"), uitest.Record(t, "crash-persistent")).finishWork()
-	d.press("G").wantText("Next to wake: c3 and c4.", "crash-persistent  ✗ 3 clients are stuck",
+	d.press("G").wantText("Next to wake: c3 and c4.", "crash-persistent  ✗ Deadlock: 3 clients are stuck",
 		"✓ c1's session expired, the server deleted its lock-node, and c2 got the lock.")
 }
 

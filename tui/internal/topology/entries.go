@@ -47,6 +47,17 @@ func (p *Picture) showsTimerOf(client int) bool {
 	})
 }
 
+// expiryFreesLock reports whether a client's session is running out, and will take an entry that grants the lock with it.
+func (p *Picture) expiryFreesLock(c scene.Client) bool {
+	if c.Session == nil || !c.Session.Draining {
+		return false
+	}
+	return slices.ContainsFunc(p.scene.Edges, func(e scene.Edge) bool {
+		isOwn := e.Kind == scene.Owns && p.scene.Clients[e.Client].Node == c.Node
+		return isOwn && p.scene.Entries[e.Entry].Grants && p.scene.Entries[e.Entry].Tied
+	})
+}
+
 // drawEntryBox returns the label that it has drawn.
 func (p *Picture) drawEntryBox(e scene.Entry, r rect) string {
 	frame := thinBorder
