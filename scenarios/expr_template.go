@@ -3,8 +3,11 @@ package scenarios
 import (
 	"fmt"
 	"iter"
+	"slices"
+	"strconv"
 	"strings"
 
+	"lockstep/internal/analysis/story"
 	"lockstep/internal/text/textfile"
 	"lockstep/scenarios/internal/expression"
 	"lockstep/scenarios/internal/yamltree"
@@ -14,7 +17,12 @@ import (
 const maxExpandedBytes = 1 << 20
 
 // text parses a string, substitutes the values of its {{expressions}}, and removes trailing newlines.
-func (b *binder) text(n *yamltree.Node) string {
+func (b *binder) text(n *yamltree.Node) string { return b.expand(n, false) }
+
+// narration is like text. A lesson's totals appear beside those of its picture, so they get the same thousands separators.
+func (b *binder) narration(n *yamltree.Node) string { return b.expand(n, b.isLesson) }
+
+func (b *binder) expand(n *yamltree.Node, groupsDigits bool) string {
 	var out strings.Builder
 	for before, src := range b.splitTemplate(n) {
 		out.WriteString(before)
@@ -26,6 +34,10 @@ func (b *binder) text(n *yamltree.Node) string {
 			continue
 		}
 		formatted := expression.Format(v)
+		isWord := strings.HasSuffix(before, " ") // and not the end of a name, such as c1000
+		if number, isInt := v.(int); isInt && isWord && groupsDigits {
+			formatted = story.Thousands(number)
+		}
 		if b.namesUnknownTick(*src) {
 			formatted = unknownTick
 		}
@@ -116,6 +128,24 @@ func (t template) values(results map[string]any) []string {
 			v = err.Error()
 		}
 		values = append(values, expression.Format(v))
+	}
+	return values
+}
+
+// countNames are the results that count messages. Another number may be a token or an amount, whose digits are not grouped.
+var countNames = []string{"requests", "failed", "watch_events", "in_vain", "messages", "peer_messages", "pings"}
+
+// groupCounts returns a copy of the template's values in which the counts of messages have thousands separators.
+func (t template) groupCounts(values []string) []string {
+	isCount := func(name string) bool { return slices.Contains(countNames, name) }
+	values = slices.Clone(values)
+	for i, p := range t.parts {
+		if i >= len(values) || p.formula == nil {
+			break
+		}
+		if n, err := strconv.Atoi(values[i]); err == nil && slices.ContainsFunc(p.formula.Names, isCount) {
+			values[i] = story.Thousands(n)
+		}
 	}
 	return values
 }

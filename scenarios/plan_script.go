@@ -89,7 +89,7 @@ func (b *binder) step(n *yamltree.Node) []ScriptStep {
 	value, firstError := action.Value, len(b.errs)
 	switch action.Key {
 	case "say", "conclude":
-		s.Kind, s.Text, s.Concludes = Say, b.text(value), action.Key == "conclude"
+		s.Kind, s.Text, s.Concludes = Say, b.narration(value), action.Key == "conclude"
 		b.concludes = b.concludes || s.Concludes
 		s.premise = b.premise(blocks)
 		s.report = b.reportMark(blocks[reportKey])

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strconv"
 
+	"lockstep/internal/analysis/story"
 	"lockstep/internal/i18n"
 	"lockstep/trace"
 )
@@ -17,7 +18,12 @@ type Figure struct {
 
 // Figures returns the metrics for comparing the runs, with labels in the display language. A metric that does not
 // apply to a run is a dash, and one that applies to none is omitted.
-func Figures(runs ...*Result) []Figure {
+func Figures(runs ...*Result) []Figure { return figures(runs, strconv.Itoa) }
+
+// GroupedFigures is like [Figures], but its counts have thousands separators, as those in a summary do.
+func GroupedFigures(runs ...*Result) []Figure { return figures(runs, story.Thousands) }
+
+func figures(runs []*Result, formatCount func(int) string) []Figure {
 	var all []Figure
 	add := func(key string, value func(*Result) string) {
 		f := Figure{Label: i18n.Display.T("figure." + key)}
@@ -45,16 +51,16 @@ func Figures(runs ...*Result) []Figure {
 			return i18n.Display.T("figure.real")
 		})
 	}
-	add("holders", func(r *Result) string { return strconv.Itoa(r.MaxHolders) })
-	add("violations", func(r *Result) string { return strconv.Itoa(len(r.Violations)) })
+	add("holders", func(r *Result) string { return formatCount(r.MaxHolders) })
+	add("violations", func(r *Result) string { return formatCount(len(r.Violations)) })
 	addWhere((*Result).usesAccount, "balance", func(r *Result) string { return strconv.FormatInt(r.Account.Holds, 10) })
 	addWhere((*Result).usesAccount, "lost", func(r *Result) string { return strconv.FormatInt(r.Account.Lost, 10) })
-	add("acquisitions", func(r *Result) string { return strconv.Itoa(len(r.Acquired)) })
+	add("acquisitions", func(r *Result) string { return formatCount(len(r.Acquired)) })
 	addWhere((*Result).hasServerFault, "downtime", func(r *Result) string {
 		return r.serverFigure(fmt.Sprintf("%.2f s", float64(r.UnservedMS)/1000))
 	})
-	add("requests", func(r *Result) string { return strconv.Itoa(r.Requests["total"]) })
-	add("peer", func(r *Result) string { return r.serverFigure(strconv.Itoa(r.PeerMessages)) })
+	add("requests", func(r *Result) string { return formatCount(r.Requests["total"]) })
+	add("peer", func(r *Result) string { return r.serverFigure(formatCount(r.PeerMessages)) })
 	return all
 }
 

@@ -163,7 +163,7 @@ func TestAdvanceToNextLesson(t *testing.T) {
 	if progress.Open(path).Of("herd") != progress.Done {
 		t.Fatal("→ does not lead to the end of the lesson")
 	}
-	d.press("right", "HERD EFFECT", "  5 clients:   10 notifications", "100 clients: 4950 notifications", "enter next: The queue", "e run with n=100")
+	d.press("right", "HERD EFFECT", "  5 clients:    10 notifications", "100 clients: 4,950 notifications", "enter next: The queue", "e run with n=100")
 	d.press("enter", "› The queue", "step 1/")
 	if got := progress.Open(path).Of("queue"); got != progress.Opened {
 		t.Errorf("the next lesson is %v, want Opened", got)
@@ -187,7 +187,7 @@ func TestSummaryActions(t *testing.T) {
 	d.press("c", "herd vs. queue")
 	d.press("q", "HERD EFFECT")
 	d.press("e", "100 clients", "step 1/")
-	d.press("end", "100 clients: 4950 notifications, 4851 unnecessary", "enter next: The queue")
+	d.press("end", "100 clients: 4,950 notifications, 4,851 unnecessary", "enter next: The queue")
 	if s := uitest.Plain(d.View()); strings.Contains(s, "with n=100") {
 		t.Errorf("the summary offers the current parameters:\n%s", s)
 	}

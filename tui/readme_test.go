@@ -41,7 +41,7 @@ var (
 var readmePictures = []readmePicture{
 	{"terminal", "lockstep play queue", readmeCodeWindow, rightKeys(5), "lock-4", openLessonApp("queue")},
 	{"herd-vs-queue", "lockstep compare herd queue --tui", readmeWindow, rightKeys(1), "◆ c5", openHerdAndQueue(nil)},
-	{"releases", "lockstep compare herd queue --tui --set n=100", readmeWindow, []string{"G"}, "20.3", openHerdAndQueue(map[string]string{"n": "100"})},
+	{"releases", "lockstep compare herd queue --tui --set n=100", readmeWindow, []string{"G"}, "23.0", openHerdAndQueue(map[string]string{"n": "100"})},
 	{"lifelines", "lockstep play crash-ephemeral", readmeLifelinesWindow, rightKeys(2), "♥", openLessonApp("crash-ephemeral")},
 	{"failover", "lockstep play failover", readmeWindow, rightKeys(6), "● c2", openLessonApp("failover")},
 }

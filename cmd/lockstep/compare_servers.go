@@ -8,6 +8,7 @@ import (
 
 	"lockstep/internal/backend"
 	"lockstep/internal/presentation/chart"
+	"lockstep/internal/presentation/releasecost"
 	"lockstep/scenarios"
 )
 
@@ -70,15 +71,15 @@ func (s *comparisonServers) record(ctx context.Context, p *scenarios.Plan, repor
 // inTurn returns an entrant whose runs wait for their turn. It logs a failure of the servers, which the chart has no room to
 // explain.
 func (s *comparisonServers) inTurn(e chart.Entrant) chart.Entrant {
-	return chart.Entrant{Name: e.Name, Requests: func(ctx context.Context, n int) (requests int, err error) {
+	return chart.Entrant{Name: e.Name, Measure: func(ctx context.Context, n int) (cost releasecost.Cost, err error) {
 		err = s.use(ctx, func(string) {}, func() (err error) {
-			requests, err = e.Requests(ctx, n)
+			cost, err = e.Measure(ctx, n)
 			if backend.IsLimit(err) || errors.As(err, new(backend.UnavailableError)) {
 				s.logLater(err.Error())
 			}
 			return err
 		})
-		return requests, err
+		return cost, err
 	}}
 }
 

@@ -84,10 +84,10 @@ func TestChartHasBarsOnlyForTheSameWork(t *testing.T) {
 			runs := make([]chartedRun, 2)
 			runs[column].Outcome = c.other
 			runs[1-column].Outcome = completed
-			if _, err := chartedRequests(runs, column); err != c.wantOther {
+			if _, err := chartedCost(runs, column); err != c.wantOther {
 				t.Errorf("%+v in column %d: got %v, want %v", c.other, column, err, c.wantOther)
 			}
-			if _, err := chartedRequests(runs, 1-column); err != c.wantCompleted {
+			if _, err := chartedCost(runs, 1-column); err != c.wantCompleted {
 				t.Errorf("beside %+v in column %d: got %v, want %v", c.other, column, err, c.wantCompleted)
 			}
 		}
@@ -100,7 +100,7 @@ func TestThirdRunDoesNotCostTwoTheirBars(t *testing.T) {
 		runs[i].Outcome = comparability.RunOutcome{Acquisitions: acquisitions, Finished: acquisitions}
 	}
 	for column, want := range []error{nil, nil, chart.ErrIncomparable} {
-		if _, err := chartedRequests(runs, column); err != want {
+		if _, err := chartedCost(runs, column); err != want {
 			t.Errorf("column %d: got %v, want %v", column, err, want)
 		}
 	}

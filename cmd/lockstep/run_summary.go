@@ -132,16 +132,17 @@ func (s *summary) printParts(ctx context.Context, run *scenarios.FinishedRun) {
 // countLines returns the numbers of requests, watch events and messages.
 func countLines(r *scenarios.Result) []string {
 	lines := []string{story.Requests(r.Requests, r.Failed)}
+	notifications := story.Thousands(r.WatchEvents)
 	switch {
 	case r.WatchEvents == 0 || len(r.Acquired) == 0: // without a lock, no wakeup can be called unnecessary
 	case r.InVain > 0:
-		lines = append(lines, runText.N("watch.wasted", r.WatchEvents, "wasted", r.InVain))
+		lines = append(lines, runText.N("watch.wasted", r.WatchEvents, "n", notifications, "wasted", story.Thousands(r.InVain)))
 	case len(r.Violations) > 0: // a client may have taken the lock after a wakeup that came too early
-		lines = append(lines, runText.N("watch", r.WatchEvents))
+		lines = append(lines, runText.N("watch", r.WatchEvents, "n", notifications))
 	default:
-		lines = append(lines, runText.N("watch.useful", r.WatchEvents))
+		lines = append(lines, runText.N("watch.useful", r.WatchEvents, "n", notifications))
 	}
-	return append(lines, runText.N("messages", r.Messages))
+	return append(lines, runText.N("messages", r.Messages, "n", story.Thousands(r.Messages)))
 }
 
 // expectationLines lists the expectations that failed, and with --detail also those that passed.

@@ -121,7 +121,7 @@ func (s *summary) printFigures(variants []variant) {
 		names = append(names, name)
 		results = append(results, v.Result)
 	}
-	s.paragraph(costs.SideBySide(names, scenarios.Figures(results...), tableWidth())...)
+	s.paragraph(costs.SideBySide(names, scenarios.GroupedFigures(results...), tableWidth())...)
 }
 
 // variantResults returns a line with the result of each run. Those in which something went wrong come first.

@@ -22,9 +22,10 @@ func TestComparisonEndsOnTheBars(t *testing.T) {
 	b.navigate(serveSite(t, nil) + "#compare")
 	expect(b, countExpr("#chart .herd circle"), 8) // every size, from the start
 	b.click("#phases button", "Total")
-	b.awaitText("#ratio", "With 5 clients, the herd lock sends 1.3× as many requests")
+	b.awaitText("#ratio", "With 5 clients, the herd lock needs 1.4× as many messages")
 	b.click("#presets button", "100")
-	b.awaitText("#ratio", "20.3×")
+	b.awaitText("#ratio", "23.0×")
+	b.awaitText("#conclusion", "4,851 unnecessary, 10,100 requests")
 	b.expectBars("#herd", 100, "10,100")
 	b.expectBars("#queue", 100, "498")
 }

@@ -26,11 +26,12 @@ type showcase struct {
 	Messages map[string]string `json:"say"`
 }
 
-// showcaseLock holds the request count and the animation of one lesson at each of the showcase's sizes.
+// showcaseLock holds the cost and the animation of one lesson at each of the showcase's sizes.
 type showcaseLock struct {
 	Name     string      `json:"name"`
 	Page     string      `json:"page"`
 	Title    string      `json:"title"`
+	Messages []int       `json:"messages"`
 	Requests []int       `json:"requests"`
 	Films    []*svg.Film `json:"films"`
 	Bars     []*svg.Film `json:"bars"` // the cost of each release
@@ -68,7 +69,9 @@ func newShowcase(ctx context.Context, suffix string) (*showcase, error) {
 				return nil, err
 			}
 			l.costs = append(l.costs, costs)
-			l.Requests, l.Films = append(l.Requests, rec.Result.Requests["total"]), append(l.Films, film)
+			l.Messages = append(l.Messages, costs.Total.Messages)
+			l.Requests = append(l.Requests, costs.Total.Requests)
+			l.Films = append(l.Films, film)
 			l.Narration = append(l.Narration, narration)
 			l.Conclusions = append(l.Conclusions, pagedata.Parts(walkthrough.New(rec, pagedata.Look).Summary(true)))
 		}
@@ -93,8 +96,8 @@ func (s *showcase) addBars(size int) {
 		bars := svg.ReleaseBars{Run: run, Scale: releasecost.Scale(runs...)}
 		s.Locks[i].Bars = append(s.Locks[i].Bars, svg.FilmOf(bars.Draw(svg.Narrow, height)))
 	}
-	requests, notifications := releasecost.Ratio(totals...)
-	s.Ratios = append(s.Ratios, i18n.JoinSentences(msg.T("index.ratio", "n", s.Sizes[size], "ratio", requests), notifications))
+	headline, counts := releasecost.Ratio(totals...)
+	s.Ratios = append(s.Ratios, i18n.JoinSentences(msg.T("index.ratio", "n", s.Sizes[size], "ratio", headline), counts))
 }
 
 // firstHandover returns a film of the release that the lesson's first quiz question is about. Its three frames show the

@@ -12,7 +12,7 @@ import (
 // Requests formats the number of requests in total and by kind, as in "48 requests: 19 getChildren, 10 create, 10
 // delete, 9 exists". Both maps are keyed by operation name, and requests["total"] holds the total.
 func Requests(requests, failed map[string]int) string {
-	total := storyText.N("requests", requests["total"])
+	total := storyText.N("requests", requests["total"], "n", Thousands(requests["total"]))
 	if kinds := RequestKinds(requests, failed); kinds != "" {
 		return i18n.WithLabel(total, kinds)
 	}
@@ -35,7 +35,7 @@ func RequestKinds(requests, failed map[string]int) string {
 		if failed[kind] > 0 && kind != trace.Exists.String() { // the answer no is not a failure
 			key += ".failed"
 		}
-		kinds[i] = storyText.N(key, requests[kind], "op", Operation(kind), "failed", failed[kind])
+		kinds[i] = storyText.N(key, requests[kind], "n", Thousands(requests[kind]), "op", Operation(kind), "failed", Thousands(failed[kind]))
 	}
 	return i18n.JoinClauses(kinds...)
 }

@@ -15,8 +15,9 @@ import { Topology } from "./topology.js";
  * page.showcase in Go.
  * @type {{
  *   sizes: number[],
- *   locks: {name: string, page: string, title: string, requests: number[], films: import("./topology.js").Film[],
- *     bars: import("./topology.js").Film[], narration: string[][], conclusions: (string | [text: string, role: string])[][]}[],
+ *   locks: {name: string, page: string, title: string, messages: number[], requests: number[],
+ *     films: import("./topology.js").Film[], bars: import("./topology.js").Film[], narration: string[][],
+ *     conclusions: (string | [text: string, role: string])[][]}[],
  *   ratios: string[],
  *   say: Record<string, string>,
  * }}

@@ -85,7 +85,7 @@ func Compare(ctx context.Context, rec *scenarios.Recording, progress func(events
 		}
 		c.Values, c.Links, results = append(c.Values, value(r)), append(c.Links, link), append(results, r.Result)
 	}
-	for _, f := range scenarios.Figures(results...) {
+	for _, f := range scenarios.GroupedFigures(results...) {
 		c.Rows = append(c.Rows, append([]string{f.Label}, f.Values...))
 	}
 	return c, runs, nil

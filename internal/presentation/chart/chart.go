@@ -1,18 +1,19 @@
-// Package chart draws bar charts in a terminal. A [Chart] compares request counts, with one row per client count and one column
+// Package chart draws bar charts in a terminal. A [Chart] compares message counts, with one row per client count and one column
 // per lock. [ReleaseBars] shows the cost of each release in one run.
 package chart
 
 import (
 	"math"
 	"slices"
-	"strconv"
 	"strings"
 
+	"lockstep/internal/analysis/story"
 	"lockstep/internal/i18n"
 	"lockstep/internal/presentation/look"
+	"lockstep/internal/presentation/releasecost"
 )
 
-// Special values that replace a request count.
+// Special values that replace a count.
 const (
 	Unknown      = -1 // not measured yet
 	Failed       = -2 // could not be measured
@@ -21,14 +22,15 @@ const (
 	Refused      = -5 // the servers do not accept that many connections
 )
 
-// A row holds each lock's request count for one number of clients.
+// A row holds each lock's count for one number of clients.
 type row struct {
-	clients int
-	counts  []int
-	extra   bool // added by the crossover search, not requested by the caller
+	clients  int
+	counts   []int
+	requests map[int]int // by column, the requests among the messages that counts has
+	extra    bool        // added by the crossover search, not requested by the caller
 }
 
-// A Chart is a table of request counts that is filled in incrementally.
+// A Chart is a table of counts that is filled in incrementally.
 type Chart struct {
 	Names []string
 	rows  []*row // sorted by client count
@@ -51,7 +53,7 @@ func (c *Chart) find(n int) (int, bool) {
 func (c *Chart) row(n int) *row {
 	i, ok := c.find(n)
 	if !ok {
-		c.rows = slices.Insert(c.rows, i, &row{clients: n, counts: slices.Repeat([]int{Unknown}, len(c.Names))})
+		c.rows = slices.Insert(c.rows, i, &row{clients: n, counts: slices.Repeat([]int{Unknown}, len(c.Names)), requests: map[int]int{}})
 	}
 	return c.rows[i]
 }
@@ -59,8 +61,19 @@ func (c *Chart) row(n int) *row {
 // Add requests a row for n clients, as if it had been passed to [New].
 func (c *Chart) Add(n int) { c.row(n).extra = false }
 
-// Set records the number of requests that the lock in the given column sends when there are n clients.
-func (c *Chart) Set(n, column, count int) { c.row(n).counts[column] = count }
+// Set records the count by which the lock in the given column is ranked when there are n clients, or a special value.
+func (c *Chart) Set(n, column, count int) {
+	r := c.row(n)
+	r.counts[column] = count
+	delete(r.requests, column)
+}
+
+// SetCost is like [Chart.Set] for the messages of a run. The chart shows its requests beside them.
+func (c *Chart) SetCost(n, column int, cost releasecost.Cost) {
+	r := c.row(n)
+	r.counts[column] = cost.Messages
+	r.requests[column] = cost.Requests
+}
 
 // Next returns the client count and column of the next cell to measure, or false if the chart is complete. The
 // requested client counts come first. After that, Next adds rows to locate each crossover by bisection. A crossover is
@@ -107,7 +120,7 @@ type crossover struct {
 	name    string
 }
 
-// Crossover compares the request counts of the first lock and the lock in the given column. It returns the last
+// Crossover compares the counts of the first lock and the lock in the given column. It returns the last
 // measured client count n at which a different one of the two becomes the cheaper, and the column of that lock. If the
 // counts are equal, the first lock is considered the cheaper. Crossover returns false if the same lock is cheaper in
 // every measurement.
@@ -156,9 +169,9 @@ func (c *Chart) Lines(l *look.Look, messages i18n.Messages, w int, log bool) []s
 	column := max(0, w-labelWidth) / max(1, len(c.Names))
 	digits, maxCount := 1, 1
 	for _, r := range c.rows {
-		for _, count := range r.counts {
+		for i, count := range r.counts {
 			maxCount = max(maxCount, count)
-			digits = max(digits, len(strconv.Itoa(count)))
+			digits = max(digits, len(r.label(i, column-1)))
 		}
 	}
 	var head strings.Builder
@@ -173,9 +186,9 @@ func (c *Chart) Lines(l *look.Look, messages i18n.Messages, w int, log bool) []s
 		if r.extra && !slices.ContainsFunc(crossovers, func(cross crossover) bool { return cross.clients == r.clients }) {
 			continue
 		}
-		line := l.Fit(leftPad(strconv.Itoa(r.clients), labelWidth-2), labelWidth)
+		line := l.Fit(leftPad(story.Thousands(r.clients), labelWidth-2), labelWidth)
 		for i, count := range r.counts {
-			cell := c.cell(l, messages, count, barFraction(count, maxCount, log), column-1, digits, r.barRole(i))
+			cell := c.cell(l, messages, count, r.label(i, column-1), barFraction(count, maxCount, log), column-1, digits, r.barRole(i))
 			line = l.Fit(line, labelWidth+i*column) + cell
 		}
 		for _, cross := range crossovers {
@@ -188,7 +201,7 @@ func (c *Chart) Lines(l *look.Look, messages i18n.Messages, w int, log bool) []s
 				if mark := "  " + l.Signs.ToLeft; look.Width(line)+look.Width(mark) <= w {
 					line += l.Paint(look.Holder, mark)
 				}
-				below = append(below, l.Paint(look.Holder, l.Signs.ToLeft+" "+l.Transliterate(messages.T("chart.turn.at", "n", strconv.Itoa(cross.clients), "name", cross.name))))
+				below = append(below, l.Paint(look.Holder, l.Signs.ToLeft+" "+l.Transliterate(messages.T("chart.turn.at", "n", story.Thousands(cross.clients), "name", cross.name))))
 			}
 		}
 		lines = append(lines, l.Fit(line, w))
@@ -199,8 +212,18 @@ func (c *Chart) Lines(l *look.Look, messages i18n.Messages, w int, log bool) []s
 	return lines
 }
 
-// cell renders a bar and its count in at most w cells. If both do not fit, it omits the bar.
-func (c *Chart) cell(l *look.Look, messages i18n.Messages, count int, fraction float64, w, digits int, role look.Role) string {
+// label returns a count of the row, followed by its requests if both fit in w cells.
+func (r *row) label(column, w int) string {
+	count := story.Thousands(r.counts[column])
+	requests, ok := r.requests[column]
+	if both := count + " (" + story.Thousands(requests) + ")"; ok && len(both) <= w {
+		return both
+	}
+	return count
+}
+
+// cell renders a bar and the label of its count in at most w cells. If both do not fit, it omits the bar.
+func (c *Chart) cell(l *look.Look, messages i18n.Messages, count int, label string, fraction float64, w, digits int, role look.Role) string {
 	switch count {
 	case Unknown:
 		return l.Cut(l.Paint(look.Faint, l.Signs.Ellipsis), w)
@@ -213,16 +236,15 @@ func (c *Chart) cell(l *look.Look, messages i18n.Messages, count int, fraction f
 	case Incomparable:
 		return l.Cut(l.Paint(look.Faint, messages.T("chart.incomparable")), w)
 	}
-	text := strconv.Itoa(count)
 	room := w - digits - 1
 	if room < 3 {
-		return l.Cut(text, w)
+		return l.Cut(label, w)
 	}
 	bar := strings.Repeat(l.Signs.Bar, int(math.Round(fraction*float64(room))))
 	if bar == "" {
 		bar = l.Signs.Vertical // the bar is shorter than half a cell
 	}
-	return l.Paint(role, bar) + " " + text
+	return l.Paint(role, bar) + " " + label
 }
 
 // barFraction returns the length of the bar for count, as a fraction of the bar for maxCount.

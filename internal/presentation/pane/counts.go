@@ -2,7 +2,6 @@ package pane
 
 import (
 	"slices"
-	"strconv"
 	"strings"
 
 	"lockstep/internal/analysis/hindsight"
@@ -37,8 +36,8 @@ const maxCountedEvents = 20000
 // View draws the counters. If h is 1, it shows only the totals.
 func (*Counts) View(m *Moment, w, h int) []string {
 	if total := &m.State().Counts; h <= 1 {
-		return m.Look.FitAll([]string{m.fitLabel(w, "counts.compact", "requests", strconv.Itoa(total.Total()),
-			"events", strconv.Itoa(total.Notices), "messages", strconv.Itoa(total.Messages))}, w, h)
+		return m.Look.FitAll([]string{m.fitLabel(w, "counts.compact", "requests", story.Thousands(total.Total()),
+			"events", story.Thousands(total.Notices), "messages", story.Thousands(total.Messages))}, w, h)
 	}
 	return m.Look.FitAll(m.drawCounts(m.countRows(h), w), w, h)
 }
@@ -48,12 +47,12 @@ func (*Counts) View(m *Moment, w, h int) []string {
 func (*Counts) Lines(m *Moment) (lines []Line) {
 	for i, r := range m.countRows(maxTextRows) {
 		role := r.role(i)
-		line := Line{{role, r.label}, {role, strconv.Itoa(r.total)}}
+		line := Line{{role, r.label}, {role, story.Thousands(r.total)}}
 		if r.delta > 0 {
-			line = append(line, Part{look.Fresh, "+" + strconv.Itoa(r.delta)})
+			line = append(line, Part{look.Fresh, "+" + story.Thousands(r.delta)})
 		}
 		if r.failed > 0 {
-			line = append(line, Part{look.Bad, m.fitLabel(unlimitedWidth, "counts.fail", "n", strconv.Itoa(r.failed))})
+			line = append(line, Part{look.Bad, m.fitLabel(unlimitedWidth, "counts.fail", "n", story.Thousands(r.failed))})
 		}
 		lines = append(lines, line)
 	}
@@ -134,7 +133,7 @@ func (m *Moment) drawCounts(rows []countRow, w int) []string {
 			rows[i].label = "  " + rows[i].label
 		}
 		texts = append(texts, rows[i].label)
-		numbers = append(numbers, strconv.Itoa(rows[i].total))
+		numbers = append(numbers, story.Thousands(rows[i].total))
 	}
 	left, right := maxWidth(max(6, w-8), texts...), maxWidth(12, numbers...)
 	var lines []string
@@ -142,11 +141,11 @@ func (m *Moment) drawCounts(rows []countRow, w int) []string {
 		line := m.Look.Paint(r.role(i), m.Look.Fit(r.label, left))
 		line += "  " + strings.Repeat(" ", right-len(numbers[i])) + numbers[i]
 		if r.delta > 0 {
-			line += " " + m.Look.Paint(look.Fresh, "+"+strconv.Itoa(r.delta))
+			line += " " + m.Look.Paint(look.Fresh, "+"+story.Thousands(r.delta))
 		}
 		if r.failed > 0 {
 			room := w - look.Width(line) - 1
-			fails := m.fitLabel(room, "counts.fail", "n", strconv.Itoa(r.failed), "sign", m.Look.Signs.Fault)
+			fails := m.fitLabel(room, "counts.fail", "n", story.Thousands(r.failed), "sign", m.Look.Signs.Fault)
 			if look.Width(fails) <= room {
 				line += " " + m.Look.Paint(look.Bad, fails)
 			}

@@ -19,10 +19,14 @@ const minReleases = 3
 type Cost struct {
 	Requests      int `json:"requests"`
 	Notifications int `json:"notifications"`
+	Messages      int `json:"messages"` // requests, replies and notifications
 }
 
+// CostOf returns the cost of a whole run.
+func CostOf(r *scenarios.Result) Cost { return Cost{r.Requests["total"], r.WatchEvents, r.Messages} }
+
 func (c Cost) minus(other Cost) Cost {
-	return Cost{c.Requests - other.Requests, c.Notifications - other.Notifications}
+	return Cost{c.Requests - other.Requests, c.Notifications - other.Notifications, c.Messages - other.Messages}
 }
 
 // A Bar counts everything that is sent from the start of one release until the next release or the end of the run. That
@@ -86,7 +90,7 @@ func Of(ctx context.Context, t *trace.Trace) (*Run, error) {
 	return r, nil
 }
 
-func costAt(s *trace.State) Cost { return Cost{s.Counts.Total(), s.Counts.Notices} }
+func costAt(s *trace.State) Cost { return Cost{s.Counts.Total(), s.Counts.Notices, s.Counts.Messages} }
 
 func countWaiters(s *trace.State) (n int) {
 	for i := range s.Procs {

@@ -55,8 +55,12 @@ func countByEvent(t *trace.Trace) []Cost {
 		case e.Kind != trace.Send:
 		case e.Msg.Class == trace.Request:
 			last.Requests++
+			last.Messages++
+		case e.Msg.Class == trace.Reply:
+			last.Messages++
 		case e.Msg.Class == trace.Notice:
 			last.Notifications++
+			last.Messages++
 		}
 	}
 	return costs
@@ -80,7 +84,7 @@ func TestBarsAddUpToTotals(t *testing.T) {
 			if want := countByEvent(rec.Trace); !slices.Equal(parts, want) {
 				t.Fatalf("got %v, want %v for\n%s", parts, want, source)
 			}
-			want := Cost{rec.Result.Requests["total"], rec.Result.WatchEvents}
+			want := CostOf(rec.Result)
 			if r.Total != want || beforeReleases.minus(r.Other) != r.Join {
 				t.Fatalf("%+v does not add up to %v for\n%s", r, want, source)
 			}
@@ -96,7 +100,7 @@ func TestHerdFallsAndQueueIsFlat(t *testing.T) {
 	herd, queue := barsOf(t, uitest.Record(t, "herd", "n", "20")), barsOf(t, uitest.Record(t, "queue", "n", "20"))
 	for i := range n - 1 {
 		waiters := n - 1 - i
-		if herd.Bars[i].Cost != (Cost{2 * waiters, waiters}) || queue.Bars[i].Cost != (Cost{2, 1}) {
+		if herd.Bars[i].Cost != (Cost{2 * waiters, waiters, 5 * waiters}) || queue.Bars[i].Cost != (Cost{2, 1, 5}) {
 			t.Errorf("%d waiters: herd %v, queue %v", waiters, herd.Bars[i], queue.Bars[i])
 		}
 	}
@@ -156,16 +160,26 @@ func TestColumnsHideNoPeak(t *testing.T) {
 }
 
 func TestRatio(t *testing.T) {
-	for want, requests := range map[string][2]int{
-		"a sends 20.3× as many requests as b.": {10100, 498},
-		"b sends 1.3× as many requests as a.":  {6, 8},
-		"a sends as many requests as b.":       {7, 7},
-		"b sends 1 more request than a.":       {100, 101},
-		"a sends 5 more requests than b.":      {5, 0},
+	for want, messages := range map[string][2]int{
+		"a needs 23.0× as many messages as b.": {25150, 1095},
+		"b needs 1.3× as many messages as a.":  {6, 8},
+		"a needs as many messages as b.":       {7, 7},
+		"b needs 1 more message than a.":       {100, 101},
+		"a needs 1,005 more messages than b.":  {1005, 0},
 	} {
-		if got, _ := Ratio(Total{"a", Cost{Requests: requests[0]}}, Total{"b", Cost{Requests: requests[1]}}); got != want {
+		if got, _ := Ratio(Total{"a", Cost{Messages: messages[0]}}, Total{"b", Cost{Messages: messages[1]}}); got != want {
 			t.Errorf("got %q, want %q", got, want)
 		}
+	}
+}
+
+// With fewer requests, a lock can still need more messages.
+func TestRatioRanksByMessages(t *testing.T) {
+	headline, counts := Ratio(Total{"a", Cost{1200, 0, 2400}}, Total{"b", Cost{1000, 2800, 4800}})
+	const want = "b needs 2.0× as many messages as a. " +
+		"Messages: 4,800 vs. 2,400. Of those, requests: 1,000 vs. 1,200; notifications: 2,800 vs. 0."
+	if got := headline + " " + counts; got != want {
+		t.Errorf("got  %q\nwant %q", got, want)
 	}
 }
 

@@ -72,19 +72,28 @@ type Total struct {
 	Cost
 }
 
-// Ratio compares the run that sends the most requests with the one that sends the fewest. It returns one sentence about
-// their requests, and one about their notifications. There must be at least two runs, and they must do the same work.
-func Ratio(totals ...Total) (requests, notifications string) {
+// Ratio compares the run that needs the most messages with the one that needs the fewest. It returns a headline, and a
+// sentence with their counts. There must be at least two runs, and they must do the same work.
+func Ratio(totals ...Total) (headline, counts string) {
 	totals = slices.Clone(totals)
-	slices.SortStableFunc(totals, func(a, b Total) int { return cmp.Compare(b.Requests, a.Requests) })
+	slices.SortStableFunc(totals, func(a, b Total) int { return cmp.Compare(b.Messages, a.Messages) })
 	most, fewest := totals[0], totals[len(totals)-1]
-	switch factor, ok := Factor(most.Requests, fewest.Requests); {
+	switch factor, ok := Factor(most.Messages, fewest.Messages); {
 	case ok:
-		requests = msg.T("ratio", "name", most.Name, "factor", factor, "other", fewest.Name)
-	case most.Requests == fewest.Requests:
-		requests = msg.T("ratio.equal", "name", most.Name, "other", fewest.Name)
+		headline = msg.T("ratio", "name", most.Name, "factor", factor, "other", fewest.Name)
+	case most.Messages == fewest.Messages:
+		headline = msg.T("ratio.equal", "name", most.Name, "other", fewest.Name)
 	default:
-		requests = msg.N("ratio.difference", most.Requests-fewest.Requests, "name", most.Name, "other", fewest.Name)
+		excess := most.Messages - fewest.Messages
+		headline = msg.N("ratio.difference", excess, "n", story.Thousands(excess), "name", most.Name, "other", fewest.Name)
 	}
-	return requests, msg.T("notifications", "n", story.Thousands(most.Notifications), "other", story.Thousands(fewest.Notifications))
+	counts = msg.T("counts",
+		"messages", versus(most.Messages, fewest.Messages),
+		"requests", versus(most.Requests, fewest.Requests),
+		"notifications", versus(most.Notifications, fewest.Notifications))
+	return headline, counts
+}
+
+func versus(n, other int) string {
+	return msg.T("versus", "n", story.Thousands(n), "other", story.Thousands(other))
 }

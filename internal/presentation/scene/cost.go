@@ -5,6 +5,7 @@ import (
 	"sort"
 
 	"lockstep/internal/analysis/hindsight"
+	"lockstep/internal/analysis/story"
 	"lockstep/internal/i18n"
 	"lockstep/trace"
 )
@@ -158,7 +159,9 @@ func lastRelease(c *trace.Cursor, after int) (event int, ok bool) {
 
 // String describes the cost in the display language.
 func (c Cost) String() string {
-	counts := i18n.JoinItems(msg.N("cost.notifications", c.Notifications), msg.N("cost.requests", c.Requests))
+	counts := i18n.JoinItems(
+		msg.N("cost.notifications", c.Notifications, "n", story.Thousands(c.Notifications)),
+		msg.N("cost.requests", c.Requests, "n", story.Thousands(c.Requests)))
 	if !c.isFinal {
 		return msg.T("cost.partial", "counts", counts)
 	}

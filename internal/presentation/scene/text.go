@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"lockstep/internal/analysis/status"
+	"lockstep/internal/analysis/story"
 	"lockstep/internal/i18n"
 	"lockstep/trace/fault"
 )
@@ -109,7 +110,7 @@ func (s *Scene) Text() string {
 		lines = append(lines, msg.T("text.cost", "cost", s.Release))
 	}
 	if !s.OnlyRelease {
-		lines = append(lines, msg.T("text.counts", "requests", s.Requests, "notifications", s.Notifications))
+		lines = append(lines, msg.T("text.counts", "requests", story.Thousands(s.Requests), "notifications", story.Thousands(s.Notifications)))
 	}
 	return i18n.JoinSentences(lines...)
 }

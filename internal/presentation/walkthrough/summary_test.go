@@ -6,6 +6,7 @@ import (
 
 	"lockstep/internal/presentation/look"
 	"lockstep/internal/presentation/walkthrough"
+	"lockstep/internal/repotest/uitest"
 	"lockstep/scenarios"
 )
 
@@ -117,4 +118,19 @@ script: [{start: all}, {wait: 5s}]
 			}
 		}
 	}
+}
+
+func TestSummaryGroupsTheDigitsOfCounts(t *testing.T) {
+	rec := uitest.Record(t, "herd", "n", "50")
+	const want = "Total, 50 clients: 1,225 notifications, 1,176 unnecessary, 2,550 requests."
+	if got := summaryText(rec); !strings.Contains(got, want) {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}
+
+func summaryText(rec *scenarios.Recording) (text string) {
+	for _, part := range walkthrough.New(rec, uitest.PlainLook(false)).Summary(true) {
+		text += part.Text + "\n"
+	}
+	return text
 }

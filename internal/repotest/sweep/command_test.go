@@ -63,7 +63,7 @@ func isPrinted(x experiment) bool {
 var transcriptEnd = regexp.MustCompile(`(?s)^.*\n *\d+\.\d{3}  .*?\n\n`)
 
 // requestsLine matches the line of a summary that counts the requests.
-var requestsLine = regexp.MustCompile(`^\d+ requests?(:|$)`)
+var requestsLine = regexp.MustCompile(`^[\d,]+ requests?(:|$)`)
 
 // printSummary returns what the run command prints after the transcript of a run.
 func printSummary(t *testing.T, rec *scenarios.Recording) string {

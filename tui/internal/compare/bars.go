@@ -26,7 +26,7 @@ func (m *Model) drawBars(h int) []string {
 	if m.isTallied() {
 		for _, s := range m.sides {
 			runs = append(runs, s.tally.bars)
-			totals = append(totals, s.tally.bars.Total.Requests)
+			totals = append(totals, s.tally.bars.Total.Messages)
 		}
 	}
 	return m.columns(m.w, func(s *side, w int) []string {

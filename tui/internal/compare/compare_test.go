@@ -12,6 +12,7 @@ import (
 
 	"lockstep/internal/i18n"
 	"lockstep/internal/presentation/chart"
+	"lockstep/internal/presentation/releasecost"
 	"lockstep/internal/repotest/tier"
 	"lockstep/internal/repotest/uitest"
 	"lockstep/scenarios"
@@ -166,7 +167,7 @@ func TestFirstDifference(t *testing.T) {
 	d.press("left").wantNoText("first difference")
 
 	same := open(t, uitest.Record(t, "queue"), uitest.Record(t, "queue"), Options{})
-	same.press("d").wantText("The runs have the same").wantNoText("requests for n clients")
+	same.press("d").wantText("The runs have the same").wantNoText("messages (requests) for n clients")
 }
 
 func TestCompareFaultyAndFixedRuns(t *testing.T) {
@@ -178,25 +179,25 @@ func TestCompareFaultyAndFixedRuns(t *testing.T) {
 
 func TestChartScalesAndCrossover(t *testing.T) {
 	d := openHerdAndQueue(t, Options{})
-	d.wantText("requests for n clients, linear scale", " 10100", " 498", "◀ queue is cheaper from here on", " 18  ◀").wantNoText("running ")
+	d.wantText("messages (requests) for n clients, linear", " 25,150 (10,100)", " 1,095 (498)", "◀ queue is cheaper from here on", " 39 (18)  ◀").wantNoText("running ")
 	for line := range strings.SplitSeq(d.screen(), "\n") {
 		if strings.Contains(line, "from here on") && !strings.Contains(line, " 4 ") {
 			t.Errorf("the crossover is marked in %q", line)
 		}
 	}
-	// With 100 clients, the herd lock sends twenty times as many requests, and its bar is twenty times as long.
-	d.wantText(strings.Repeat("▇", 47)+" 10100", " ▇▇ 498", " │ 48 ")
-	d.press("S").wantText("logarithmic", strings.Repeat("▇", 32)+" 498").press("S").wantText("linear scale")
-	d.press("c").wantNoText("requests for n clients").press("c").wantText("requests for n clients")
+	// With 100 clients, the herd lock needs 23 times as many messages, and its bar is 23 times as long.
+	d.wantText(strings.Repeat("▇", 37)+" 25,150", " ▇▇ 1,095", " │ 105 ")
+	d.press("S").wantText("clients, log", strings.Repeat("▇", 26)+" 1,095").press("S").wantText("clients, linear")
+	d.press("c").wantNoText("messages (requests) for n clients").press("c").wantText("messages (requests) for n clients")
 }
 
 func TestChartFillsIncrementally(t *testing.T) {
 	slow := func(name string) chart.Entrant {
-		return chart.Entrant{Name: name, Requests: func(_ context.Context, n int) (int, error) {
+		return chart.Entrant{Name: name, Measure: func(_ context.Context, n int) (releasecost.Cost, error) {
 			if n == 7 {
-				return 0, errors.New("no such size")
+				return releasecost.Cost{}, errors.New("no such size")
 			}
-			return n * len(name), nil
+			return releasecost.Cost{Messages: n * len(name)}, nil
 		}}
 	}
 	d := &driver{t: t, Model: New(uitest.Record(t, "herd"), uitest.Record(t, "queue"),
@@ -216,7 +217,7 @@ func TestChartFillsIncrementally(t *testing.T) {
 // The chart finds the crossover point even if it lies between the requested sizes.
 func TestCrossoverBetweenSizes(t *testing.T) {
 	d := openHerdAndQueue(t, Options{Sizes: []int{2, 100}})
-	d.wantText("     4 ", "◀ queue is cheaper from here on", " 18  ◀")
+	d.wantText("     4 ", "◀ queue is cheaper from here on", " 39 (18)  ◀")
 }
 
 func TestHelpAndQuit(t *testing.T) {
@@ -247,7 +248,7 @@ func TestWindowTooSmall(t *testing.T) {
 	d.SetSize(50, 40)
 	d.wantText("This window is 50 × 40.", "needs 60 × 18.")
 	d.SetSize(60, 18)
-	d.wantText("requests for n clients", "no client holds")
+	d.wantText("messages (requests) for n clients", "no client holds")
 }
 
 func TestASCIIOutput(t *testing.T) {
@@ -269,8 +270,12 @@ func TestViewFillsWindow(t *testing.T) {
 	recs := []*scenarios.Recording{uitest.Record(t, "herd"), uitest.Record(t, "queue"), uitest.Record(t, "children", "n", "40"),
 		uitest.Record(t, "crash-ephemeral"), uitest.Record(t, "session-expiry"), uitest.Record(t, "predecessor-died")}
 	keys := []string{"right", "left", "n", "N", "d", "=", "S", "c", "up", "down", "g", "G", "?", "esc", "enter", "p"}
-	long := chart.Entrant{Name: strings.Repeat("a lock with a long name ", 4), Requests: func(_ context.Context, n int) (int, error) { return n * n * 1000, nil }}
-	short := chart.Entrant{Name: "b", Requests: func(_ context.Context, n int) (int, error) { return 50 * n, nil }}
+	long := chart.Entrant{Name: strings.Repeat("a lock with a long name ", 4), Measure: func(_ context.Context, n int) (releasecost.Cost, error) {
+		return releasecost.Cost{Messages: n * n * 1000}, nil
+	}}
+	short := chart.Entrant{Name: "b", Measure: func(_ context.Context, n int) (releasecost.Cost, error) {
+		return releasecost.Cost{Messages: 50 * n}, nil
+	}}
 	rapid.Check(t, func(t *rapid.T) {
 		opts := Options{Names: [2]string{rapid.SampledFrom([]string{"", strings.Repeat("long ", 20), "日本語"}).Draw(t, "name"), ""}}
 		for range rapid.IntRange(0, 6).Draw(t, "entrants") {

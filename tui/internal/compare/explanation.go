@@ -2,9 +2,9 @@ package compare
 
 import (
 	"slices"
-	"strconv"
 	"strings"
 
+	"lockstep/internal/analysis/story"
 	"lockstep/internal/i18n"
 	"lockstep/internal/presentation/look"
 	"lockstep/internal/presentation/pane"
@@ -102,17 +102,23 @@ func (m *Model) drawResults(h int) []string {
 	return m.look.Box(title, lines, w, len(lines)+2, false)
 }
 
-// figures returns the rows of the results. They count notifications and messages between servers only if a run has some.
-// The notifications give way if there would be more than room rows, because a table that is too tall is not shown.
+// figures returns the rows of the results. Messages precede the requests if the runs are ranked. The rows count notifications
+// and messages between servers only if a run has some. The notifications give way if there would be more than room rows, because
+// a table that is too tall is not shown.
 func (m *Model) figures(results []*scenarios.Result, room int) []scenarios.Figure {
 	notifications := scenarios.Figure{Label: m.format("notifications")}
+	messages := scenarios.Figure{Label: m.format("messages")}
 	for _, r := range results {
-		notifications.Values = append(notifications.Values, strconv.Itoa(r.WatchEvents))
+		notifications.Values = append(notifications.Values, story.Thousands(r.WatchEvents))
+		messages.Values = append(messages.Values, story.Thousands(r.Messages))
 	}
-	figures := scenarios.Figures(results...)
+	figures := scenarios.GroupedFigures(results...)
 	last := len(figures) - 1
 	betweenServers := figures[last]
 	figures = append(m.deadlockFigures(), figures[:last]...)
+	if m.comparesCosts() {
+		figures = slices.Insert(figures, len(figures)-1, messages)
+	}
 	afterRequests := len(figures)
 	isNonzero := func(value string) bool { return value != "0" }
 	if slices.ContainsFunc(betweenServers.Values, isNonzero) {

@@ -10,7 +10,9 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"lockstep/internal/analysis/findings"
+	"lockstep/internal/analysis/story"
 	"lockstep/internal/presentation/chart"
+	"lockstep/internal/presentation/releasecost"
 	"lockstep/scenarios"
 	"lockstep/trace"
 )
@@ -19,19 +21,19 @@ import (
 // clients. The other parameters are taken from values. A run has no count if a client still waits at its end, or if it
 // has fewer acquisitions than clients.
 func Simulated(name string, s *scenarios.Scenario, values map[string]string, seed uint64) chart.Entrant {
-	return chart.Entrant{Name: name, Requests: func(ctx context.Context, n int) (int, error) {
+	return chart.Entrant{Name: name, Measure: func(ctx context.Context, n int) (releasecost.Cost, error) {
 		all := map[string]string{}
 		maps.Copy(all, values)
 		all["n"] = strconv.Itoa(n)
 		plan, err := s.Bind(all)
 		if err != nil {
-			return 0, err
+			return releasecost.Cost{}, err
 		}
 		run, err := judgedRun(ctx, plan, seed)
 		if err != nil {
-			return 0, err
+			return releasecost.Cost{}, err
 		}
-		return requestsOf(run, n)
+		return comparableCost(run, n)
 	}}
 }
 
@@ -59,28 +61,28 @@ func judgedRun(ctx context.Context, plan *scenarios.Plan, seed uint64) (*scenari
 	return &rec.FinishedRun, nil
 }
 
-// requestsOf returns the number of requests of a run with n clients, or the reason why that would mislead.
-func requestsOf(run *scenarios.FinishedRun, n int) (int, error) {
+// comparableCost returns the cost of a run with n clients, or the reason why that would mislead.
+func comparableCost(run *scenarios.FinishedRun, n int) (releasecost.Cost, error) {
 	report, result := run.Findings(), run.Result
 	clients := report.FinalStates(run.Trace)
 	isBroken := report.Has(findings.Exclusion) || len(report.Violations()) > 0 || result.AcquireError != ""
 	waitsForever := func(c findings.FinalState) bool { return c.Outlook == findings.Endless } // and not only until a fault ends
 	switch {
 	case slices.ContainsFunc(clients, waitsForever):
-		return 0, chart.ErrStuck
+		return releasecost.Cost{}, chart.ErrStuck
 	case isBroken: // it must not look cheap
-		return 0, errors.New("the run does not complete correctly")
+		return releasecost.Cost{}, errors.New("the run does not complete correctly")
 	case len(clients.In(trace.Acquiring)) > 0, len(result.Acquired) < n:
-		return 0, chart.ErrIncomparable
+		return releasecost.Cost{}, chart.ErrIncomparable
 	}
-	return result.Requests["total"], nil
+	return releasecost.CostOf(result), nil
 }
 
-// A measurementMsg reports a lock's request count for one number of clients.
+// A measurementMsg reports a lock's cost for one number of clients.
 type measurementMsg struct {
 	model           *Model
 	clients, column int
-	requests        int
+	cost            releasecost.Cost
 	err             error
 }
 
@@ -95,10 +97,10 @@ func (m *Model) measure() tea.Cmd {
 		return nil
 	}
 	e := m.opts.Entrants[column]
-	m.progress = m.format("chart.counting", "name", e.Name, "n", strconv.Itoa(n))
+	m.progress = m.format("chart.counting", "name", e.Name, "n", story.Thousands(n))
 	return func() tea.Msg {
-		requests, err := e.Requests(m.ctx, n)
-		return measurementMsg{m, n, column, requests, err}
+		cost, err := e.Measure(m.ctx, n)
+		return measurementMsg{m, n, column, cost, err}
 	}
 }
 
@@ -107,20 +109,22 @@ func (m *Model) recordMeasurement(result measurementMsg) tea.Cmd {
 	if m.ctx.Err() != nil {
 		return nil
 	}
+	n, column := result.clients, result.column
 	switch {
 	case errors.Is(result.err, chart.ErrStuck):
-		result.requests = chart.Stuck
+		m.chart.Set(n, column, chart.Stuck)
 	case errors.Is(result.err, chart.ErrIncomparable):
-		result.requests = chart.Incomparable
+		m.chart.Set(n, column, chart.Incomparable)
 	case errors.As(result.err, new(chart.RefusedError)):
-		result.requests = chart.Refused
-		m.refused = append(m.refused, result.clients)
+		m.chart.Set(n, column, chart.Refused)
+		m.refused = append(m.refused, n)
 	case result.err != nil:
-		result.requests = chart.Failed
+		m.chart.Set(n, column, chart.Failed)
 	case m.differences() != nil: // an entrant sees only its own run
-		result.requests = chart.Incomparable
+		m.chart.Set(n, column, chart.Incomparable)
+	default:
+		m.chart.SetCost(n, column, result.cost)
 	}
-	m.chart.Set(result.clients, result.column, result.requests)
 	return m.measure()
 }
 

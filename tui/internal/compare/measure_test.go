@@ -26,9 +26,9 @@ script:
 	if err != nil {
 		t.Fatal(err)
 	}
-	requests, err := Simulated("paused", s, nil, 1).Requests(t.Context(), 2)
+	cost, err := Simulated("paused", s, nil, 1).Measure(t.Context(), 2)
 	if err == nil || !strings.Contains(err.Error(), "does not complete correctly") {
-		t.Errorf("got %d requests and the error %v", requests, err)
+		t.Errorf("got the cost %v and the error %v", cost, err)
 	}
 }
 
@@ -37,8 +37,8 @@ func TestRunWithoutALockHasNoRequestCount(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if requests, err := Simulated("discovery", s, nil, 1).Requests(t.Context(), 3); err != chart.ErrIncomparable {
-		t.Errorf("got %d requests and the error %v", requests, err)
+	if cost, err := Simulated("discovery", s, nil, 1).Measure(t.Context(), 3); err != chart.ErrIncomparable {
+		t.Errorf("got the cost %v and the error %v", cost, err)
 	}
 }
 
@@ -53,8 +53,8 @@ script: [start: all, wait: 5s]
 	if err != nil {
 		t.Fatal(err)
 	}
-	if requests, err := Simulated("rounds", s, nil, 1).Requests(t.Context(), 2); err != nil || requests == 0 {
-		t.Errorf("got %d requests and the error %v", requests, err)
+	if cost, err := Simulated("rounds", s, nil, 1).Measure(t.Context(), 2); err != nil || cost.Requests == 0 {
+		t.Errorf("got the cost %v and the error %v", cost, err)
 	}
 }
 
@@ -69,7 +69,7 @@ func TestOnlyAnEndlessWaitIsADeadlock(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if _, err := Simulated("waiters", s, nil, 1).Requests(t.Context(), 3); err != want {
+		if _, err := Simulated("waiters", s, nil, 1).Measure(t.Context(), 3); err != want {
 			t.Errorf("%s: got %v, want %v", rest, err, want)
 		}
 	}

@@ -242,5 +242,5 @@ func (s *side) hasPollers() bool {
 
 // plural formats the singular or plural form of a message for the count n.
 func (m *Model) plural(key string, n int) string {
-	return m.look.Transliterate(msg.N(key, n))
+	return m.look.Transliterate(msg.N(key, n, "n", story.Thousands(n)))
 }

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"lockstep/internal/analysis/story"
 	"lockstep/internal/presentation/quiz"
 	"lockstep/internal/presentation/releasecost"
 	"lockstep/scenarios"
@@ -90,7 +91,8 @@ func (m *Model) joiningQuestion() (q storyQuestion, ok bool) {
 	}
 	q.Ask = msg.T("story.joining")
 	q.Choices = []string{m.left.label, m.right.label}
-	q.Because = msg.T("story.joining.because", "left", m.left.label, "n", requests[0], "right", m.right.label, "m", requests[1])
+	q.Because = msg.T("story.joining.because", "left", m.left.label, "n", story.Thousands(requests[0]),
+		"right", m.right.label, "m", story.Thousands(requests[1]))
 	q.answer = m.left.label
 	if requests[1] > requests[0] {
 		q.answer = m.right.label

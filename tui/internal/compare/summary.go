@@ -80,13 +80,12 @@ func (m *Model) ratioLines() []string {
 		if m.isTallied() {
 			hold = s.tally.hold
 		}
-		cost := releasecost.Cost{Requests: s.rec.Result.Requests["total"], Notifications: s.rec.Result.WatchEvents}
-		totals = append(totals, releasecost.Total{Name: hold.Qualify(s.label), Cost: cost})
+		totals = append(totals, releasecost.Total{Name: hold.Qualify(s.label), Cost: releasecost.CostOf(s.rec.Result)})
 		labels = append(labels, s.label)
 		holds = append(holds, hold)
 	}
-	requests, notifications := releasecost.Ratio(totals...)
-	text := i18n.JoinSentences(requests, notifications, comparability.LongerHoldNote(labels, holds))
+	headline, counts := releasecost.Ratio(totals...)
+	text := i18n.JoinSentences(headline, counts, comparability.LongerHoldNote(labels, holds))
 	lines := look.Indent(m.look.Wrap(look.Title, m.look.Transliterate(text), w-2))
 	if !m.isTallied() || m.clock.Running() {
 		clear(lines)

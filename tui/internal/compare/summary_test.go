@@ -1,6 +1,7 @@
 package compare
 
 import (
+	"regexp"
 	"strings"
 	"testing"
 
@@ -36,33 +37,44 @@ func TestCostsEndOnBars(t *testing.T) {
 	for _, size := range summarySizes {
 		d.SetSize(size[0], size[1])
 		d.press("G").wantText("20 clients", "38", "█", "420 in total", "joining took 39", "98 in total", "joining took 59",
-			"herd sends 4.3× as many requests as queue.", "r try 100 clients").wantNoText("no znodes")
+			"herd needs 4.8× as many messages as queue.", "r try 100 clients").wantNoText("no znodes")
 	}
 }
 
 func TestSummaryExplainsClocksAndCountsNotifications(t *testing.T) {
 	const note = "A simulated server takes no time"
 	d := openCosts(t, 160, 45, "20").finishWork()
-	d.press("G").wantText(note, "notifications                190   19").wantNoText("between servers")
+	d.press("G").wantText(note, "messages                     1,030  215", "notifications                190    19").wantNoText("between servers")
+}
+
+func TestSummaryHasOneHeadlineAndOneFormat(t *testing.T) {
+	d := openCosts(t, 160, 45, "50").finishWork()
+	d.press("G").wantText("herd needs 11.6× as many messages", "6,325 vs. 545", "requests: 2,550 vs. 248", "▇ 6,325 (2,550)")
+	ungrouped := regexp.MustCompile(`\d{4}`)
+	for _, view := range []string{"G", "T"} {
+		if screen := d.press(view).screen(); ungrouped.MatchString(screen) {
+			t.Errorf("a count has no thousands separator:\n%s", screen)
+		}
+	}
 }
 
 func TestChartHasRowForPlayedSize(t *testing.T) {
-	openCosts(t, 80, 24, "20").finishWork().press("G").wantText("│     20  ▇", "▇ 420")
+	openCosts(t, 80, 24, "20").finishWork().press("G").wantText("│     20  ▇", "▇ 1,030 (420)")
 }
 
 func TestTwoReleasesHaveNoBars(t *testing.T) {
-	openCosts(t, 80, 24, "2").finishWork().press("G").wantText("queue sends 1.3×", "r try 5 clients").wantNoText("per release")
+	openCosts(t, 80, 24, "2").finishWork().press("G").wantText("queue needs 1.3×", "r try 5 clients").wantNoText("per release")
 }
 
 // unwrap removes what wrapping a text in a box adds to it.
 var unwrap = strings.NewReplacer("│", "", " ", "", "\u00a0", "", "\n", "").Replace
 
 func TestDeadlockEndsOnOutcomes(t *testing.T) {
-	const chart = "requests for n clients"
+	const chart = "messages (requests) for n clients"
 	d := openCharted(t, 80, 24, uitest.Record(t, "crash-persistent"), uitest.Record(t, "crash-ephemeral")).finishWork()
 	for _, size := range summarySizes {
 		d.SetSize(size[0], size[1])
-		d.press("G").wantText("✗ Deadlock: 3 clients are stuck", "✓ c1's session expired").wantNoText(chart, "w: chart", "as many requests", "left waiting")
+		d.press("G").wantText("✗ Deadlock: 3 clients are stuck", "✓ c1's session expired").wantNoText(chart, "w: chart", "as many messages", "left waiting")
 		d.press("w").wantText(chart)
 	}
 }
@@ -94,7 +106,7 @@ func TestDifferentSettingsAreNotRanked(t *testing.T) {
 		d.press("G").wantNoText("per release").finishWork()
 		for _, size := range summarySizes {
 			d.SetSize(size[0], size[1])
-			if screen := d.press("G").wantNoText("as many", "more request").screen(); !strings.Contains(unwrap(screen), "differintheir") {
+			if screen := d.press("G").wantNoText("as many", "more message").screen(); !strings.Contains(unwrap(screen), "differintheir") {
 				t.Errorf("%v: the summary does not say what differs:\n%s", size, screen)
 			}
 			d.press("w").wantText("not comparable").wantNoText("cheaper", "▇")
@@ -110,14 +122,14 @@ func TestRatioNamesTheHoldOfPolling(t *testing.T) {
 		t.Fatal(err)
 	}
 	d := openCharted(t, 140, 40, uitest.Record(t, "herd", "n", "3"), uitest.RecordScenario(t, polling)).finishWork()
-	d.press("G").wantText("polling (5s holds) sends 6.8× as many requests as herd.", "A longer hold would cost herd no more", "before release 1")
+	d.press("G").wantText("polling (5s holds) needs 6.0× as many messages as herd.", "hold would cost herd no more", "before release 1")
 }
 
 func TestNoChartGivesDeadlockAway(t *testing.T) {
 	for _, view := range [][]string{nil, {"T"}} {
 		d := openStory(t, 140, 40, uitest.Record(t, "crash-ephemeral"), uitest.Record(t, "crash-persistent"))
 		for _, screen := range d.press(view...).read() {
-			if strings.Contains(screen, "requests for n clients") {
+			if strings.Contains(screen, "messages (requests) for n clients") {
 				t.Fatalf("a screen has the chart:\n%s", screen)
 			}
 		}
@@ -134,8 +146,8 @@ func TestScoreFollowsItsQuestion(t *testing.T) {
 
 func TestKeysWorkWhileBarsAreCounted(t *testing.T) {
 	d := openCosts(t, 80, 24, "5")
-	d.press("G").wantText("counting…").wantNoText("as many requests")
-	d.press("g").wantText("1/5").press("G").finishWork().wantText("30 in total", "1.3×")
+	d.press("G").wantText("counting…").wantNoText("as many messages")
+	d.press("g").wantText("1/5").press("G").finishWork().wantText("30 in total", "1.4×")
 }
 
 func TestRepeatCyclesThroughSizes(t *testing.T) {
@@ -143,8 +155,8 @@ func TestRepeatCyclesThroughSizes(t *testing.T) {
 	for !d.atLastPage() {
 		d.press("right")
 	}
-	d.press("r").wantText("420 in total", "▇ 420")
-	d.press("r").wantText("release 1 (99 waiting)", "10,100 in total", "20.3×", "4,950 vs. 99", "r try 5 clients")
+	d.press("r").wantText("420 in total", "▇ 1,030 (420)")
+	d.press("r").wantText("release 1 (99 waiting)", "10,100 in total", "23.0×", "4,950 vs. 99", "r try 5 clients")
 	d.press("r").wantText("30 in total")
 	if !d.AtEnd() {
 		t.Error("repeating has undone the user's progress")
@@ -177,7 +189,7 @@ func TestBarsGrowOnlyUnderSpace(t *testing.T) {
 	}
 	atRest := d.screen()
 	d.press("left").Update(uitest.Key("space"))
-	d.wantText("9 so far").wantNoText("█", "as many requests")
+	d.wantText("9 so far").wantNoText("█", "as many messages")
 	d.Update(lapse.Tick{Of: d.clock, Progress: 0.4})
 	d.wantText("23 so far", "█")
 	if d.Update(lapse.Tick{Of: d.clock, Progress: 1}) != nil {

@@ -243,3 +243,7 @@ func TestSlideTitleNamesTheServices(t *testing.T) {
 		}
 	}
 }
+
+func TestSlideHasRequestsBesideMessages(t *testing.T) {
+	wantParts(t, written(t, measure(t, nil, "a", "b").WriteSVG), "12,000,000", "Requests with 2,000 clients: 4,000,000 for a, 10,000 for b.")
+}

@@ -38,6 +38,7 @@ func (t *Table) WriteSVG(w io.Writer) error {
 	}
 
 	rows := comparableRows(t.Rows)
+	slide.Detail = rows[len(rows)-1].requestsNote(names)
 	for i, h := range t.holds() {
 		names[i] = h.Qualify(names[i])
 	}
@@ -58,6 +59,16 @@ func (t *Table) WriteSVG(w io.Writer) error {
 		slide.Title = t.withSubject(msg.T("title.once"))
 	}
 	return slide.WriteBars(w, chart)
+}
+
+// requestsNote gives the requests of the runs of a row, which have the given names.
+func (r *Row) requestsNote(names []string) string {
+	var counts []string
+	for i, cost := range r.Costs {
+		counts = append(counts, msg.T("requests.of", "n", story.Thousands(cost.Requests), "lock", names[i]))
+	}
+	list := i18n.JoinClauses(counts...)
+	return r.either(msg.T("requests", "counts", list), msg.N("requests.size", r.N, "n", story.Thousands(r.N), "counts", list))
 }
 
 // withSubject says in a slide's title whose locks it compares, because a slide is seen without the command that made it. It

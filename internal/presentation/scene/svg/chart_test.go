@@ -60,7 +60,7 @@ func checkSlideLabels(t *testing.T, write func(io.Writer) error) {
 }
 
 func TestSlideLabelsDoNotCollide(t *testing.T) {
-	slide := Slide{"Title", "Subtitle", "Footnote"}
+	slide := Slide{Title: "Title", Subtitle: "Subtitle", Footnote: "Footnote"}
 	for _, name := range []string{"a", strings.Repeat("WIDE/", 40), strings.Repeat("队列锁", 12)} {
 		for _, series := range []int{2, 5, 12, 30} {
 			for _, last := range []int{0, 7, 1000, 1_000_000_000} { // the series are all equal

@@ -1,10 +1,10 @@
 package svg
 
 import (
-	"fmt"
 	"slices"
 	"strings"
 
+	"lockstep/internal/analysis/story"
 	"lockstep/internal/presentation/scene"
 )
 
@@ -82,7 +82,7 @@ func (p *painter) drawBar(key, class string, n int) {
 	length := (p.width - left - indent) * min(1, float64(n)/float64(2*len(p.Clients)))
 	p.add(key, class,
 		label{msg.T("bar." + key), "start muted", 19}.elementAt(point{indent, y}),
-		label{fmt.Sprint(n), "strong last", 30}.elementAt(point{left - 2*gap, y}),
+		label{story.Thousands(n), "strong last", 30}.elementAt(point{left - 2*gap, y}),
 		box{point{left + length/2, y}, length, 22}.rect("", 3))
 	p.bottom += barRowHeight
 }

@@ -57,8 +57,8 @@ func (b ReleaseBars) Draw(width, height int) Picture {
 	bars := pathElement("columns", outlines...)
 	bars.Attrs["stroke-width"] = fmt.Sprintf("%.1f", 0.85*pitch)
 
-	text := msg.T("releases.text", "n", len(run.Bars), "first", run.Bars[0].Requests, "most", tallest.Requests,
-		"last", run.Bars[len(run.Bars)-1].Requests, "total", total, "join", join)
+	text := msg.T("releases.text", "n", story.Thousands(len(run.Bars)), "first", story.Thousands(run.Bars[0].Requests),
+		"most", story.Thousands(tallest.Requests), "last", story.Thousands(run.Bars[len(run.Bars)-1].Requests), "total", total, "join", join)
 	shape := group("releases", barClass(tallest.Notifications), append(parts, bars)...)
 	return Picture{Width: width, Height: height, Text: text, Shapes: []Element{shape}}
 }

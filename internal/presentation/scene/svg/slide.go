@@ -32,6 +32,7 @@ const (
 // A Slide is a 16:9 picture for a talk. It uses attributes instead of CSS, which presentation programs often ignore.
 type Slide struct {
 	Title, Subtitle string
+	Detail          string // a line beneath the subtitle; may be empty
 	Footnote        string // may be empty
 }
 
@@ -50,6 +51,9 @@ func (s Slide) write(w io.Writer, description string, body []Element) error {
 		{Tag: "rect", Attrs: attrs{"width": slideWidth, "height": slideHeight, "fill": "#fff"}},
 		bold(slideText(label{text: s.Title, size: 44}.fit(width/boldWidening), point{slideMargin, 62}, "start", slideInk)),
 		slideText(label{text: s.Subtitle, size: slideTextSize}.fit(width), point{slideMargin, 114}, "start", slideFaint),
+	}
+	if s.Detail != "" {
+		all = append(all, slideText(label{text: s.Detail, size: 20}.fit(width), point{slideMargin, 146}, "start", slideFaint))
 	}
 	if s.Footnote != "" {
 		all = append(all, slideText(label{text: s.Footnote, size: 20}.fit(width), point{slideMargin, 698}, "start", slideFaint))
