@@ -155,6 +155,7 @@ func (r *BackgroundRun) Look() (rec *Recording, over bool, err error) {
 		questions = withdrawUnanswered(t, questions)
 	}
 	result := computeResult(r.plan, staticSource{r.backend.Name(), r.backend.Timing(), t}, r.seed)
+	result.ServerVersion = serverVersionOf(r.backend)
 	result.Parts = r.parts
 	result.rounds = roundsUpTo(r.rounds, t.Len())
 	result.isLive = true

@@ -51,6 +51,8 @@ type Result struct {
 	Saw string `json:"saw,omitempty"`
 	// Verdict is set if real servers have repeated a simulated run to give this result.
 	Verdict *realverdict.Comparison `json:"verdict,omitempty"`
+	// ServerVersion names the real servers that have run the script, as in "ZooKeeper 3.8.0". It is "" if they are unknown.
+	ServerVersion string `json:"-"`
 
 	diverged       bool
 	premiseFailed  bool // the premise of the lesson's card did not hold
@@ -195,6 +197,19 @@ type traceSource interface {
 	Trace() *trace.Trace
 }
 
+// A versionedBackend knows which real servers it uses.
+type versionedBackend interface {
+	// ServerVersion returns the value for [Result.ServerVersion].
+	ServerVersion() string
+}
+
+func serverVersionOf(b traceSource) string {
+	if servers, ok := b.(versionedBackend); ok {
+		return servers.ServerVersion()
+	}
+	return ""
+}
+
 // computeResult computes the result of a run. All measurements come from the trace.
 func computeResult(p *Plan, b traceSource, seed uint64) *Result {
 	t := b.Trace()
@@ -212,6 +227,7 @@ func computeResult(p *Plan, b traceSource, seed uint64) *Result {
 	}
 	r.UnservedMS = downtimeMS(t)
 	r.timing = b.Timing()
+	r.ServerVersion = serverVersionOf(b)
 	r.Writes = WriteCounts(s.Writes)
 	if a := view.AccountAt(t, t.Len()); a != nil {
 		r.Account = AccountResult{a.Holds, a.Due, a.Lost()}

@@ -19,6 +19,7 @@ func TestOverviewOnRealServers(t *testing.T) {
 	}
 	term.press("G")
 	term.wait("servers in this run")
+	term.wait("ZooKeeper 3.")
 	term.press("q")
 	term.expectExit(0)
 	term.checkRestored()

@@ -18,6 +18,9 @@ func serversLines(ctx context.Context, target *backend.Target, run *scenarios.Fi
 	case run.Result.Verdict != nil: // which names the server
 		return nil
 	}
+	if version := run.Result.ServerVersion; version != "" {
+		return []string{runText.T("servers.saved.version", "server", version)}
+	}
 	return []string{runText.T("servers.saved", "service", backend.ServiceName(run.Plan))}
 }
 

@@ -34,9 +34,10 @@ func TestRealRunNamesStartedServers(t *testing.T) {
 		want []string
 	}{
 		{"lesson=queue,set=n=2 --on ensemble:1 --save real.trace", []string{oneZooKeeper}},
-		{"real.trace", []string{"This run was recorded on real ZooKeeper servers."}},
+		{"real.trace", []string{"This run was recorded on ZooKeeper VERSION."}},
 		{"bug.yaml --on real --quiet", []string{oneZooKeeper}},
-		{"redis-lock --on real --quiet", []string{"This run used 1 real Redis VERSION server, which Lockstep started."}},
+		{"redis-lock --on real --quiet --save redis.trace", []string{"This run used 1 real Redis VERSION server, which Lockstep started."}},
+		{"redis.trace --quiet", []string{"This run was recorded on Redis VERSION."}},
 		{"failover --on real --quiet", []string{
 			"With service = redis: This run used 3 real Redis VERSION servers and 3 sentinels, which Lockstep started.",
 			"With service = zookeeper: " + threeZooKeeper,

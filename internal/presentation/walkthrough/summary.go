@@ -52,8 +52,17 @@ func (e *End) faultPart(text string) pane.Part {
 
 // Summary returns the lesson's conclusion, its key figures and any failed expectations. If the run has no
 // conclusion that applies, it returns the outcome, the key facts and the counts instead. If short is true, failed
-// expectations are counted instead of listed. A run that was played out leads with its ending.
-func (e *End) Summary(short bool) (all []pane.Part) {
+// expectations are counted instead of listed. A run that was played out leads with its ending. A real run ends with the version
+// of its servers.
+func (e *End) Summary(short bool) []pane.Part {
+	all := e.resultParts(short)
+	if servers := caveat.RealServers(e.Result); servers != "" {
+		all = append(all, pane.Part{Role: look.Faint, Text: servers})
+	}
+	return all
+}
+
+func (e *End) resultParts(short bool) (all []pane.Part) {
 	if e.Findings().Ending != nil {
 		return e.finishSummary()
 	}

@@ -1,11 +1,13 @@
 package walkthrough_test
 
 import (
+	"bytes"
 	"strings"
 	"testing"
 
 	"lockstep/internal/presentation/look"
 	"lockstep/internal/presentation/walkthrough"
+	"lockstep/internal/repotest/fixture"
 	"lockstep/internal/repotest/uitest"
 	"lockstep/scenarios"
 )
@@ -125,6 +127,27 @@ func TestSummaryGroupsTheDigitsOfCounts(t *testing.T) {
 	const want = "Total, 50 clients: 1,225 notifications, 1,176 unnecessary, 2,550 requests."
 	if got := summaryText(rec); !strings.Contains(got, want) {
 		t.Errorf("got %q, want %q", got, want)
+	}
+}
+
+func TestSummaryOfSavedRealRunNamesTheServers(t *testing.T) {
+	for lesson, version := range map[string]string{"crash-ephemeral": "ZooKeeper 3.8.0", "redis-failover": "Redis 7.0.15"} {
+		rec := fixture.OpenRealTrace(t, lesson)
+		rec.Result.ServerVersion = version
+		var file bytes.Buffer
+		if err := rec.SaveTrace(&file); err != nil {
+			t.Fatal(err)
+		}
+		saved, err := scenarios.OpenTrace(&file)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if got := summaryText(saved); !strings.HasSuffix(got, "Servers: "+version+".\n") {
+			t.Errorf("%s does not end with %s:\n%s", lesson, version, got)
+		}
+		if got := summaryText(uitest.Record(t, lesson)); strings.Contains(got, "Servers") {
+			t.Errorf("the simulated %s names servers:\n%s", lesson, got)
+		}
 	}
 }
 

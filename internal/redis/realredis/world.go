@@ -131,6 +131,9 @@ func (w *world) recordWork(n *live.Node, cause int, action trace.WorkInfo) int {
 
 func (w *world) Name() string { return "redis" }
 
+// ServerVersion returns the value for [scenarios.Result.ServerVersion].
+func (w *world) ServerVersion() string { return w.version }
+
 // minSlack is the scheduling delay to allow for on an idle machine.
 const minSlack = 250 * time.Millisecond
 

@@ -83,6 +83,9 @@ func (m *Model) drawResults(h int) []string {
 	if m.chart == nil { // otherwise the outcomes say it
 		lines = append(lines, look.Indent(m.unrankedLines(w-4))...)
 	}
+	if !m.showsConclusion() {
+		lines = append(lines, look.Indent(m.serversLines(w-4))...)
+	}
 	if m.narrates() { // otherwise the status lines have the scores
 		for _, s := range m.sides {
 			scores := look.Indent(m.namedScores(s, w-4))

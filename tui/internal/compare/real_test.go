@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strings"
 	"testing"
 
 	"lockstep/internal/presentation/chart"
@@ -66,5 +67,18 @@ func TestCostOfRealReleaseHasAllNotifications(t *testing.T) {
 	}
 	if want := map[int]bool{0: true, 4: true}; !maps.Equal(counts, want) {
 		t.Errorf("the first release costs %v notifications in turn, want %v", counts, want)
+	}
+}
+
+func TestSummaryNamesTheRealServers(t *testing.T) {
+	for _, lesson := range []string{"queue", "crash-ephemeral"} { // ranked against the herd, and not
+		herd, other := fixture.OpenRealTrace(t, "herd"), fixture.OpenRealTrace(t, lesson)
+		herd.Result.ServerVersion = "ZooKeeper 3.8.0"
+		other.Result.ServerVersion = "ZooKeeper 3.8.0"
+		for _, d := range []*driver{openCharted(t, 80, 24, herd, other), open(t, herd, other, Options{NoQuiz: true})} {
+			if screen := d.finishWork().press("G").screen(); strings.Count(unwrap(screen), "Servers:ZooKeeper3.8.0.") != 1 {
+				t.Errorf("the summary does not name the servers once:\n%s", screen)
+			}
+		}
 	}
 }

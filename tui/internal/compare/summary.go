@@ -9,6 +9,7 @@ import (
 	"lockstep/internal/presentation/comparability"
 	"lockstep/internal/presentation/look"
 	"lockstep/internal/presentation/releasecost"
+	"lockstep/scenarios"
 )
 
 // A comparison ends on a summary, which is the last page of its last step. Above its text are the bars, or else each run's decisive
@@ -85,7 +86,7 @@ func (m *Model) ratioLines() []string {
 		holds = append(holds, hold)
 	}
 	headline, counts := releasecost.Ratio(totals...)
-	text := i18n.JoinSentences(headline, counts, comparability.LongerHoldNote(labels, holds))
+	text := i18n.JoinSentences(headline, counts, comparability.LongerHoldNote(labels, holds), m.serversNote())
 	lines := look.Indent(m.look.Wrap(look.Title, m.look.Transliterate(text), w-2))
 	if !m.isTallied() || m.clock.Running() {
 		clear(lines)
@@ -113,8 +114,25 @@ func (m *Model) drawOutcomes() []string {
 			break
 		}
 	}
-	lines = append(m.unrankedLines(m.textWidth()-4), lines...)
+	lines = slices.Concat(m.unrankedLines(m.textWidth()-4), lines, m.serversLines(m.textWidth()-4))
 	return m.look.Box(m.withChartKey(m.format("outcomes")), look.Indent(lines), m.textWidth(), len(lines)+borderHeight, false)
+}
+
+// serversNote names the versions of the real servers. It returns "" if none is known.
+func (m *Model) serversNote() string {
+	var results []*scenarios.Result
+	for _, s := range m.sides {
+		results = append(results, s.rec.Result)
+	}
+	return caveat.RealServers(results...)
+}
+
+func (m *Model) serversLines(w int) []string {
+	note := m.serversNote()
+	if note == "" {
+		return nil
+	}
+	return m.look.Wrap(look.Faint, m.look.Transliterate(note), w)
 }
 
 // unrankedLines says in which aspects the settings of the runs differ. There are no lines if the runs are variants of one scenario,
