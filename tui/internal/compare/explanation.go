@@ -10,6 +10,7 @@ import (
 	"lockstep/internal/presentation/pane"
 	"lockstep/internal/text/keys"
 	"lockstep/scenarios"
+	"lockstep/tui/internal/chrome"
 	"lockstep/tui/internal/click"
 )
 
@@ -97,7 +98,7 @@ func (m *Model) drawResults(h int) []string {
 	title, card := m.format("outcome"), m.left.rec.Plan.Card
 	areVariants := m.left.rec.Plan.Scenario.Name() == m.right.rec.Plan.Scenario.Name() && !slices.ContainsFunc(m.sides, (*side).leavesScript)
 	if card.Term != "" && areVariants {
-		summary := look.Indent(look.Wrap(i18n.Text(card.Means), w-4))
+		summary := look.Indent(look.Wrap(i18n.Text(card.Means), chrome.ProseWidth(w-4)))
 		if len(summary)+len(lines)+2 <= h {
 			title, lines = strings.ToUpper(i18n.Text(card.Term)), append(summary, lines...)
 		}

@@ -113,7 +113,7 @@ func (m *Model) drawTooSmall() []string {
 // header renders the names of the runs and the current position. If there is room, it adds the program's name, and a note that the
 // runs do not differ.
 func (m *Model) header() string {
-	position := m.format("place", "i", strconv.Itoa(m.index+1), "of", strconv.Itoa(len(m.positions))) + " "
+	position := m.format("place", "i", m.coveredPositions(), "of", strconv.Itoa(len(m.positions))) + " "
 	if label := m.headerNote(); label != "" {
 		position = label + "  " + position
 	}
@@ -138,6 +138,18 @@ func (m *Model) header() string {
 		}
 	}
 	return m.look.Fit(m.look.Fit(left, max(0, m.w-look.Width(right)-1))+" "+right, m.w)
+}
+
+// coveredPositions returns the number of the current position, as a range if stepping passes over those before it.
+func (m *Model) coveredPositions() string {
+	first := m.index
+	for m.isPassedOver(first - 1) {
+		first--
+	}
+	if first == m.index {
+		return strconv.Itoa(m.index + 1)
+	}
+	return strconv.Itoa(first+1) + m.look.Transliterate("–") + strconv.Itoa(m.index+1)
 }
 
 // headerNote says what the screen shows, if that is not the current step, or what it is waiting for.

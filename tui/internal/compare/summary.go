@@ -10,6 +10,7 @@ import (
 	"lockstep/internal/presentation/look"
 	"lockstep/internal/presentation/releasecost"
 	"lockstep/scenarios"
+	"lockstep/tui/internal/chrome"
 )
 
 // A comparison ends on a summary, which is the last page of its last step. Above its text are the bars, or else each run's decisive
@@ -86,12 +87,22 @@ func (m *Model) ratioLines() []string {
 		holds = append(holds, hold)
 	}
 	headline, counts := releasecost.Ratio(totals...)
-	text := i18n.JoinSentences(headline, counts, comparability.LongerHoldNote(labels, holds), m.serversNote())
-	lines := look.Indent(m.look.Wrap(look.Title, m.look.Transliterate(text), w-2))
+	details := i18n.JoinSentences(counts, comparability.LongerHoldNote(labels, holds), m.serversNote())
+	lines := look.Indent(m.headlineAndDetails(headline, details, chrome.ProseWidth(w-2)))
 	if !m.isTallied() || m.clock.Running() {
 		clear(lines)
 	}
 	return lines
+}
+
+// headlineAndDetails wraps two texts to w cells. The second starts a new line, unless that takes more lines.
+func (m *Model) headlineAndDetails(headline, details string, w int) []string {
+	headline, details = m.look.Paint(look.Title, m.look.Transliterate(headline)), m.look.Transliterate(details)
+	apart, together := look.Wrap(headline+"\n"+details, w), look.Wrap(i18n.JoinSentences(headline, details), w)
+	if len(apart) > len(together) {
+		return together
+	}
+	return apart
 }
 
 // clockNote keeps the user from judging the locks by the times at which their runs end.
@@ -110,7 +121,7 @@ func (m *Model) drawOutcomes() []string {
 	}
 	for _, s := range m.sides {
 		if note := caveat.UnseenRest(s.rec); note != "" {
-			lines = append(m.look.Wrap(look.Faint, note, m.textWidth()-4), lines...)
+			lines = append(m.look.Wrap(look.Faint, note, chrome.ProseWidth(m.textWidth()-4)), lines...)
 			break
 		}
 	}
@@ -146,10 +157,11 @@ func (m *Model) unrankedLines(w int) []string {
 	for _, s := range m.sides {
 		counts = append(counts, story.Thousands(s.rec.Result.Requests["total"]))
 	}
-	return m.look.Wrap(look.Faint, m.format("unranked", "what", differences.Names(), "counts", i18n.ListAll(counts)), w)
+	return m.look.Wrap(look.Faint, m.format("unranked", "what", differences.Names(), "counts", i18n.ListAll(counts)), chrome.ProseWidth(w))
 }
 
 func (m *Model) describeOutcome(s *side, w int) []string {
+	w = chrome.ProseWidth(w)
 	if s.tally == nil {
 		return m.wrap(releasecost.PendingLabel(), w)
 	}
