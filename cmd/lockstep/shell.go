@@ -26,7 +26,7 @@ func newShellCmd() *cobra.Command {
 		Short: "Type zkCli commands and inject faults",
 		Long: `Run the commands of zkCli, ZooKeeper's command-line client, on a simulated or
 real server. One sentence explains the effect of each command. Lockstep's own
-lines start with # or hint:. In a terminal, the znode tree is drawn beside them.
+lines start with # or hint:. In a terminal, the znode tree is drawn above them.
 
 Besides zkCli's commands, the shell accepts:
   c2: COMMAND       run a command in another session; the default is c1

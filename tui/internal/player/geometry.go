@@ -162,7 +162,7 @@ func (g geometry) textHeightBeneathPicture() int {
 	case g.showsOnlyPicture():
 		return rows
 	case g.isCalm() && g.codeFitsBeneathText():
-		return g.wholeTextHeight()
+		return g.wholeTextHeight() + g.paragraphGaps()
 	case g.hasPanesBeside():
 		return min(need, g.h-frameRows-g.pictureHeight(g.w-g.sidebarWidth()))
 	case g.panes.asksForPanes():
