@@ -11,7 +11,6 @@ import (
 	"lockstep/scenarios/internal/expression"
 	"lockstep/trace"
 	"lockstep/trace/fault"
-	"lockstep/zk"
 )
 
 // shellEffects summarizes the events of one command as a sentence.
@@ -225,7 +224,7 @@ func (f *shellEffects) addChange(t *trace.Trace, change trace.Change) {
 		switch {
 		case c.New.Mode == trace.NoZnode:
 			f.noteOutcome("effect.deleted", "", c.Key.Path, "")
-		case c.Old.Mode == trace.NoZnode && c.Key.Path != "/" && c.Key.Path != "/zookeeper" && zk.Parent(c.Key.Path) != "/zookeeper":
+		case c.Old.Mode == trace.NoZnode && !alwaysExists(c.Key.Path):
 			f.noteOutcome(creationEffects[c.New.Mode], t.Name(c.New.Creator), c.Key.Path, "")
 		case c.Old.Version != c.New.Version:
 			f.noteOutcome("effect.changed", "", c.Key.Path, int(c.New.Version))
@@ -235,7 +234,7 @@ func (f *shellEffects) addChange(t *trace.Trace, change trace.Change) {
 		}
 	case *trace.WatchChange:
 		if client := t.Head().Client(c.Key.Session); c.Armed {
-			f.noteOutcome(watchEffects[c.Key.Kind], t.Name(client), c.Key.Path, "")
+			f.noteOutcome(watchEffect(c.Key), t.Name(client), c.Key.Path, "")
 		} else if c.Key.Kind <= trace.ChildWatch {
 			f.usedWatches[client] = true
 		}
@@ -250,6 +249,19 @@ func (f *shellEffects) addChange(t *trace.Trace, change trace.Change) {
 			f.note("effect.reconnected", t.Name(c.Node), "", "")
 		}
 	}
+}
+
+// systemZnodes exist on every server, although a trace has them only once they change.
+var systemZnodes = []string{"/zookeeper", "/zookeeper/config", "/zookeeper/quota"}
+
+func alwaysExists(path string) bool { return path == "/" || slices.Contains(systemZnodes, path) }
+
+// watchEffect returns the message key for a new watch.
+func watchEffect(w trace.WatchKey) string {
+	if w.Kind == trace.ExistWatch && alwaysExists(w.Path) {
+		return watchEffects[trace.DataWatch]
+	}
+	return watchEffects[w.Kind]
 }
 
 // belongsToFormerSession reports whether a znode is ephemeral, and its creator has left the session that owns it.

@@ -142,7 +142,7 @@ func lastWord(line string) string {
 func (s *Shell) pathsNextTo(partial string) (paths []string) {
 	var known []string
 	if s.run.stepped != nil { // a trace omits the znodes that every server has
-		known = []string{"/zookeeper", "/zookeeper/config", "/zookeeper/quota"}
+		known = slices.Clone(systemZnodes)
 	}
 	for key := range s.Trace().Head().Znodes {
 		known = append(known, key.Path)
