@@ -11,6 +11,8 @@ import (
 
 	"lockstep/internal/backend/realclock"
 	"lockstep/internal/backend/replayable"
+	"lockstep/internal/check"
+	"lockstep/internal/course/catalog"
 	"lockstep/scenarios"
 	"lockstep/trace"
 )
@@ -58,10 +60,33 @@ func (b *browser) openLink(link string) *scenarios.Recording {
 	return rec
 }
 
-// expectSameRun compares a run with the one whose link a JavaScript expression gives.
-func (b *browser) expectSameRun(got *scenarios.Recording, link string) {
+// shownRun returns the run of the page's player.
+func (b *browser) shownRun() *scenarios.Recording {
 	b.Helper()
-	want := b.openLink(run(b, chromedp.Evaluate[string](link)))
+	return b.openLink(run(b, chromedp.Evaluate[string](`run.link`)))
+}
+
+// winningRun plays the moves in the address of a challenge's page.
+func (b *browser) winningRun(name string) *scenarios.Recording {
+	b.Helper()
+	challenge, moves, err := catalog.OpenChallenge(name + run(b, chromedp.Evaluate[string](`location.hash`)))
+	if err != nil {
+		b.Fatal(err)
+	}
+	game, err := check.NewGame(b.Context(), challenge)
+	if err != nil {
+		b.Fatal(err)
+	}
+	position, err := game.Play(b.Context(), moves)
+	if err != nil || position.Run == nil {
+		b.Fatalf("the moves %v do not win: %v", moves, err)
+	}
+	return position.Run
+}
+
+// expectSameRun compares the run of a command with that of the page.
+func (b *browser) expectSameRun(got, want *scenarios.Recording) {
+	b.Helper()
 	if n, differs := trace.BehaviorDifference(got.Trace, want.Trace); differs {
 		b.Errorf("the command's run differs from the page's at event %d", n)
 	}
@@ -84,7 +109,7 @@ func TestCommandConfirmsWin(t *testing.T) {
 		b.awaitText("#score", "moves: "+moves+" ")
 	}
 	rec := b.copyCommand()
-	b.expectSameRun(rec, `document.getElementById("replay").hash`)
+	b.expectSameRun(rec, b.winningRun("persistent"))
 	if !slices.Equal(rec.Result.Acquired, []string{"c2"}) {
 		t.Errorf("%v acquired the lock, want c2 as in the game", rec.Result.Acquired)
 	}
@@ -103,7 +128,7 @@ func TestCommandConfirmsCounterexample(t *testing.T) {
 	}
 	b.click(".tools button", "Player")
 	b.await(`run.origin`)
-	b.expectSameRun(rec, `run.link`)
+	b.expectSameRun(rec, b.shownRun())
 
 	run(b, chromedp.Evaluate[bool](`history.back(), true`))
 	b.awaitVerdict("failed")
@@ -127,12 +152,12 @@ func TestCommandConfirmsBranch(t *testing.T) {
 	visit("lesson=queue", summary)
 	expect(b, visibleOffers+".length", 0) // a lesson runs on the real clock
 	visit("lesson=queue,move=24+do+crash+c1", rest)
-	b.expectSameRun(b.copyCommand(), `run.link`)
+	b.expectSameRun(b.copyCommand(), b.shownRun())
 	visit("lesson=queue,set=n=3,move=24+fault+expire+c1", summary)
-	b.expectSameRun(b.copyCommand(), `run.link`)
+	b.expectSameRun(b.copyCommand(), b.shownRun())
 
 	visit("lesson=queue,set=servers=3,move=200+do+crash+zk1", summary)
-	b.expectSameRun(b.copyCommand(), `run.link`)
+	b.expectSameRun(b.copyCommand(), b.shownRun())
 	visit("lesson=watchdog,move=81+do+release+c2", summary)
 	b.tapText(".confirm summary", "Confirm on a real Redis")
 	b.awaitText(".confirm p", "With Lockstep and Redis installed")

@@ -61,5 +61,5 @@ func TestMenuLeavesControlsUncovered(t *testing.T) {
 	b.await(menuReady)
 	expect(b, `$("about").getBoundingClientRect().bottom <= $("go").getBoundingClientRect().top + 1`, true)
 	b.do(chromedp.Click(chromedp.CSS("#next")))
-	b.awaitStep(5)
+	b.awaitStep(6) // the step between only asks a question
 }
