@@ -85,5 +85,5 @@ func TestComparisonNarratesSteps(t *testing.T) {
 	d.send(tea.WindowSizeMsg{Width: 80, Height: 24})
 	d.press("c", "5 clients")
 	d.press("right", "releases the lock")
-	d.press("w", "messages (requests) for n clients")
+	d.press("w", "messages (and requests) for n clients")
 }

@@ -174,7 +174,7 @@ func TestComparisonNeverFavorsTheHerd(t *testing.T) {
 					t.Errorf("%v %s: no step shows %q", size, view, want)
 				}
 			}
-			ending := []string{"requests per release", "23 in total", "30 in total", "herd needs 1.4× as many messages as queue."}
+			ending := []string{"requests per release", "23 in total", "30 in total", "herd needs 1.4× as many messages as queue:"}
 			if view == "T" {
 				ending = []string{"First release:", "4 notifications, 8 requests", "1 notification, 2 requests"}
 			}

@@ -14,7 +14,7 @@ func TestCompareTUI(t *testing.T) {
 	term := startTerminal(t, nil, "compare", "herd", "queue", "--tui", "--n", "2,5")
 	term.wait("herd vs. queue")
 	term.press("w")
-	term.wait("messages (requests) for n clients")
+	term.wait("messages (and requests) for n clients")
 	term.press("n")
 	term.wait("waiters will that")
 	term.press("q")

@@ -96,8 +96,8 @@ func (s *showcase) addBars(size int) {
 		bars := svg.ReleaseBars{Run: run, Scale: releasecost.Scale(runs...)}
 		s.Locks[i].Bars = append(s.Locks[i].Bars, svg.FilmOf(bars.Draw(svg.Narrow, height)))
 	}
-	headline, counts := releasecost.Ratio(totals...)
-	s.Ratios = append(s.Ratios, i18n.JoinSentences(msg.T("index.ratio", "n", s.Sizes[size], "ratio", headline), counts))
+	headline, _, parts := releasecost.Ratio(totals...)
+	s.Ratios = append(s.Ratios, i18n.JoinSentences(msg.T("index.ratio", "n", s.Sizes[size], "ratio", headline), parts))
 }
 
 // firstHandover returns a film of the release that the lesson's first quiz question is about. Its three frames show the

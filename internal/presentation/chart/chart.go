@@ -165,19 +165,19 @@ func (r *row) barRole(column int) look.Role {
 // Lines renders the chart in w cells: a header with the locks' names, then a line for each requested client count and
 // each crossover, then any crossover notes that do not fit beside the bars. If log is true, the scale is logarithmic.
 func (c *Chart) Lines(l *look.Look, messages i18n.Messages, w int, log bool) []string {
-	const labelWidth = 8
+	const labelWidth, gap = 8, 2
 	column := max(0, w-labelWidth) / max(1, len(c.Names))
 	digits, maxCount := 1, 1
 	for _, r := range c.rows {
 		for i, count := range r.counts {
 			maxCount = max(maxCount, count)
-			digits = max(digits, len(r.label(i, column-1)))
+			digits = max(digits, len(r.label(i, column-gap)))
 		}
 	}
 	var head strings.Builder
 	head.WriteString(l.Fit(l.Paint(look.Faint, messages.T("chart.n")), labelWidth))
 	for _, name := range c.Names {
-		head.WriteString(l.Fit(l.Paint(look.Title, l.Cut(name, column-1)), column))
+		head.WriteString(l.Fit(l.Paint(look.Title, l.Cut(name, column-gap)), column))
 	}
 	lines := []string{l.Fit(head.String(), w)}
 	crossovers := c.crossovers()
@@ -188,7 +188,7 @@ func (c *Chart) Lines(l *look.Look, messages i18n.Messages, w int, log bool) []s
 		}
 		line := l.Fit(leftPad(story.Thousands(r.clients), labelWidth-2), labelWidth)
 		for i, count := range r.counts {
-			cell := c.cell(l, messages, count, r.label(i, column-1), barFraction(count, maxCount, log), column-1, digits, r.barRole(i))
+			cell := c.cell(l, messages, count, r.label(i, column-gap), barFraction(count, maxCount, log), column-gap, digits, r.barRole(i))
 			line = l.Fit(line, labelWidth+i*column) + cell
 		}
 		for _, cross := range crossovers {
@@ -235,6 +235,9 @@ func (c *Chart) cell(l *look.Look, messages i18n.Messages, count int, label stri
 		return l.Cut(l.Paint(look.Faint, messages.T("chart.refused")), w)
 	case Incomparable:
 		return l.Cut(l.Paint(look.Faint, messages.T("chart.incomparable")), w)
+	}
+	if count, requests, hasRequests := strings.Cut(label, " "); hasRequests {
+		label = count + " " + l.Paint(look.Faint, requests)
 	}
 	room := w - digits - 1
 	if room < 3 {

@@ -86,9 +86,9 @@ func TestLinesRendersBars(t *testing.T) {
 	fill(c, herdCost, queueCost)
 	want := strings.Trim(`
      n  herd                      queue
-     2  # 6                       ## 8
+     2  # 6                       # 8
      4  #### 20                   ### 18  < queue from here
-    10  ##################### 110 ######### 48
+    10  #################### 110  ######### 48
 `, "\n")
 	if got := render(c, 60, false); got != want {
 		t.Errorf("got\n%s\nwant\n%s", got, want)
@@ -97,7 +97,7 @@ func TestLinesRendersBars(t *testing.T) {
      n  herd      queue
      2  ## 6      ## 8
      4  ### 20    ### 18  <
-    10  ##### 110 #### 48
+    10  #### 110  ### 48
 < queue from 4
 `, "\n")
 	if got := render(c, 28, true); got != want {

@@ -17,6 +17,8 @@ import (
 
 // Source shows the lock's recipe and marks the line that each client has reached.
 type Source struct {
+	HidesComments bool // and the lines that describe the recipe
+
 	top      int  // first visible row
 	end      int  // the row after the last visible one, in the latest view
 	rows     int  // the number of rows that the latest view had to choose from
@@ -68,7 +70,7 @@ func (s *Source) View(m *Moment, w, h int) []string {
 	if before, _, _ := m.recipeVersions(); s.showDiff && before != nil {
 		return s.drawDiff(m, w, h)
 	}
-	code := m.layOutCode(w, h)
+	code := m.layOutCode(w, h, s.HidesComments)
 	var lines []string
 	status := m.holdersText(w - 2)
 	if status != "" {
@@ -131,14 +133,17 @@ func (c codeLayout) fitsFromAcquire(h int) bool {
 const minSpacedHeight = 15
 
 // layOutCode renders the recipe for a pane of w by h cells.
-func (m *Moment) layOutCode(w, h int) (c codeLayout) {
+func (m *Moment) layOutCode(w, h int, hidesComments bool) (c codeLayout) {
 	listing := cachedListing(m.Rec.Plan.Recipe)
 	byLine, activeLine := m.clientsByLine(listing)
 	acquireLine := slices.IndexFunc(listing.lines, func(l recipe.Line) bool { return strings.HasPrefix(l.Code, "def acquire(") })
 	margins, margin := m.marginLabels(byLine, w)
 	emptyMargin := strings.Repeat(" ", margin+2)
 	for n, l := range listing.lines {
-		if h < minSpacedHeight && strings.TrimSpace(l.Code+l.Comment) == "" {
+		isBlank := strings.TrimSpace(l.Code+l.Comment) == ""
+		lacksRoom := isBlank && h < minSpacedHeight
+		isHidden := hidesComments && !isBlank && isOnlyComment(l)
+		if lacksRoom || isHidden {
 			continue
 		}
 		lead, role := emptyMargin, look.Normal
@@ -152,6 +157,9 @@ func (m *Moment) layOutCode(w, h int) (c codeLayout) {
 			lead = strings.Repeat(" ", max(0, margin-look.Width(label))) + m.Look.Paint(mark, label+" "+m.Look.Signs.Point)
 		}
 		code, comment := l.Code, l.Comment
+		if hidesComments {
+			code, comment = strings.TrimRight(code, " "), ""
+		}
 		if w < 72 { // halve the indentation
 			code = code[len(indentOf(code))/2:]
 		}
@@ -175,6 +183,14 @@ func (m *Moment) layOutCode(w, h int) (c codeLayout) {
 		}
 	}
 	return c
+}
+
+// isOnlyComment reports whether a line has no code, or only a docstring that starts and ends there.
+func isOnlyComment(l recipe.Line) bool {
+	const quotes = `"""`
+	code := strings.TrimSpace(l.Code)
+	isDocstring := strings.HasPrefix(code, quotes) && strings.Count(code, quotes) == 2
+	return code == "" || isDocstring
 }
 
 // marginLabels returns the names beside each line in a pane of w cells, and the width of their margin.

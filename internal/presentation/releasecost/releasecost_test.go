@@ -161,13 +161,13 @@ func TestColumnsHideNoPeak(t *testing.T) {
 
 func TestRatio(t *testing.T) {
 	for want, messages := range map[string][2]int{
-		"a needs 23.0× as many messages as b.": {25150, 1095},
-		"b needs 1.3× as many messages as a.":  {6, 8},
-		"a needs as many messages as b.":       {7, 7},
-		"b needs 1 more message than a.":       {100, 101},
-		"a needs 1,005 more messages than b.":  {1005, 0},
+		"a needs 23.0× as many messages as b: 25,150 vs. 1,095.": {25150, 1095},
+		"b needs 1.3× as many messages as a: 8 vs. 6.":           {6, 8},
+		"a needs as many messages as b: 7 vs. 7.":                {7, 7},
+		"b needs 1 more message than a: 101 vs. 100.":            {100, 101},
+		"a needs 1,005 more messages than b: 1,005 vs. 0.":       {1005, 0},
 	} {
-		if got, _ := Ratio(Total{"a", Cost{Messages: messages[0]}}, Total{"b", Cost{Messages: messages[1]}}); got != want {
+		if got, _, _ := Ratio(Total{"a", Cost{Messages: messages[0]}}, Total{"b", Cost{Messages: messages[1]}}); got != want {
 			t.Errorf("got %q, want %q", got, want)
 		}
 	}
@@ -175,10 +175,10 @@ func TestRatio(t *testing.T) {
 
 // With fewer requests, a lock can still need more messages.
 func TestRatioRanksByMessages(t *testing.T) {
-	headline, counts := Ratio(Total{"a", Cost{1200, 0, 2400}}, Total{"b", Cost{1000, 2800, 4800}})
-	const want = "b needs 2.0× as many messages as a. " +
-		"Messages: 4,800 vs. 2,400. Of those, requests: 1,000 vs. 1,200; notifications: 2,800 vs. 0."
-	if got := headline + " " + counts; got != want {
+	_, brief, full := Ratio(Total{"a", Cost{1200, 0, 2400}}, Total{"b", Cost{1000, 2800, 4800}})
+	const want = "These include 1,000 vs. 1,200 requests and 2,800 vs. 0 notifications.\n" +
+		"These include 1,000 vs. 1,200 requests, their replies, and 2,800 vs. 0 notifications."
+	if got := brief + "\n" + full; got != want {
 		t.Errorf("got  %q\nwant %q", got, want)
 	}
 }

@@ -72,26 +72,24 @@ type Total struct {
 	Cost
 }
 
-// Ratio compares the run that needs the most messages with the one that needs the fewest. It returns a headline, and a
-// sentence with their counts. There must be at least two runs, and they must do the same work.
-func Ratio(totals ...Total) (headline, counts string) {
+// Ratio compares the run that needs the most messages with the one that needs the fewest. It returns a headline with those counts, and
+// a sentence on what they include, in a brief and a full form. There must be at least two runs, and they must do the same work.
+func Ratio(totals ...Total) (headline, brief, full string) {
 	totals = slices.Clone(totals)
 	slices.SortStableFunc(totals, func(a, b Total) int { return cmp.Compare(b.Messages, a.Messages) })
 	most, fewest := totals[0], totals[len(totals)-1]
+	sides := []any{"name", most.Name, "other", fewest.Name, "messages", versus(most.Messages, fewest.Messages)}
 	switch factor, ok := Factor(most.Messages, fewest.Messages); {
 	case ok:
-		headline = msg.T("ratio", "name", most.Name, "factor", factor, "other", fewest.Name)
+		headline = msg.T("ratio", append(sides, "factor", factor)...)
 	case most.Messages == fewest.Messages:
-		headline = msg.T("ratio.equal", "name", most.Name, "other", fewest.Name)
+		headline = msg.T("ratio.equal", sides...)
 	default:
 		excess := most.Messages - fewest.Messages
-		headline = msg.N("ratio.difference", excess, "n", story.Thousands(excess), "name", most.Name, "other", fewest.Name)
+		headline = msg.N("ratio.difference", excess, append(sides, "n", story.Thousands(excess))...)
 	}
-	counts = msg.T("counts",
-		"messages", versus(most.Messages, fewest.Messages),
-		"requests", versus(most.Requests, fewest.Requests),
-		"notifications", versus(most.Notifications, fewest.Notifications))
-	return headline, counts
+	parts := []any{"requests", versus(most.Requests, fewest.Requests), "notifications", versus(most.Notifications, fewest.Notifications)}
+	return headline, msg.T("parts.brief", parts...), msg.T("parts", parts...)
 }
 
 func versus(n, other int) string {

@@ -124,7 +124,7 @@ script: [{start: all}, {wait: 5s}]
 
 func TestSummaryGroupsTheDigitsOfCounts(t *testing.T) {
 	rec := uitest.Record(t, "herd", "n", "50")
-	const want = "Total, 50 clients: 1,225 notifications, 1,176 unnecessary, 2,550 requests."
+	const want = "All 50 clients: 1,225 notifications, 1,176 unnecessary, 2,550 requests."
 	if got := summaryText(rec); !strings.Contains(got, want) {
 		t.Errorf("got %q, want %q", got, want)
 	}

@@ -2,6 +2,7 @@ package chrome
 
 import (
 	"slices"
+	"strings"
 
 	"lockstep/internal/presentation/look"
 )
@@ -49,3 +50,18 @@ const maxProseWidth = 100
 
 // ProseWidth returns the width at which to wrap sentences in a place of w cells. Code, calls and tables may use all of it.
 func ProseWidth(w int) int { return min(w, maxProseWidth) }
+
+// WrapProse wraps sentences to [ProseWidth]. A paragraph takes a few more of the w cells if that saves a short last line.
+func WrapProse(text string, w int) (lines []string) {
+	const slack = 12
+	for paragraph := range strings.SplitSeq(text, "\n") {
+		wrapped := look.Wrap(paragraph, ProseWidth(w))
+		if n := len(wrapped); n > 1 && w > maxProseWidth && look.Width(wrapped[n-1]) <= slack {
+			if wider := look.Wrap(paragraph, min(w, maxProseWidth+slack)); len(wider) < n {
+				wrapped = wider
+			}
+		}
+		lines = append(lines, wrapped...)
+	}
+	return lines
+}

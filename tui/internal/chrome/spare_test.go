@@ -2,6 +2,7 @@ package chrome
 
 import (
 	"slices"
+	"strings"
 	"testing"
 
 	"lockstep/internal/presentation/look"
@@ -24,5 +25,14 @@ func TestStretchKeepsTheBorders(t *testing.T) {
 	}
 	if got := Stretch(l, box, 2, false); !slices.Equal(got, box) {
 		t.Errorf("a tall box became %q", got)
+	}
+}
+
+func TestProseWrapsAtAboutAHundredColumns(t *testing.T) {
+	words := func(n int) string { return strings.TrimSpace(strings.Repeat("word ", n)) }
+	for _, c := range []struct{ words, w, lines int }{{20, 200, 1}, {21, 200, 1}, {21, 100, 2}, {24, 200, 2}, {20, 60, 2}} {
+		if got := WrapProse(words(c.words), c.w); len(got) != c.lines {
+			t.Errorf("%d words in %d cells: got %q, want %d lines", c.words, c.w, got, c.lines)
+		}
 	}
 }

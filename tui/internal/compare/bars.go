@@ -9,7 +9,7 @@ import (
 
 const (
 	minBarsHeight  = 9  // the bars shrink this far to make room for the chart
-	fullBarsHeight = 16 // and only this far for any other text
+	fullBarsHeight = 15 // and only this far for any other text
 )
 
 // hasBars reports whether the summary has one bar for each release, in place of the pictures.

@@ -21,15 +21,22 @@ func (m *Model) showsLessonsAsPictures() bool {
 
 // spacing returns the gaps and the longer arrows of the pictures. No step changes it.
 func (m *Model) spacing() chrome.Spacing {
-	const gaps = 2 // above and below the lines that describe the pictures
+	const gaps = 2           // above and below the lines that describe the pictures
+	const summaryHeight = 14 // of the outcomes and the results, which may cover the lifelines
+	const scoresHeight = 6   // of a wrong answer in each run
 	if !m.isCalm() || m.isFolded() {
 		return chrome.Spacing{}
 	}
-	usual := titleHeight + topology.PaneHeight(m.runWidth(), topology.Boxed) + m.usualStatusHeight() + narrationHeight
+	picture := titleHeight + topology.PaneHeight(m.runWidth(), topology.Boxed) + m.usualStatusHeight()
+	stepHeight := narrationHeight
 	if m.hasLifelines() {
-		usual += topology.UsualStripHeight + 1 // their frame takes the place of the second gap
+		stepHeight += topology.UsualStripHeight + 1 // their frame takes the place of the second gap
 	}
-	return chrome.Spread(m.bodyHeight()-usual, gaps)
+	spare := m.bodyHeight() - picture - max(stepHeight, summaryHeight)
+	if spare > gaps && !m.comparesCosts() { // the scores in the results matter more than longer arrows
+		spare = max(gaps, spare-scoresHeight)
+	}
+	return chrome.Spread(spare, gaps)
 }
 
 // usualStatusHeight returns the number of status lines beneath a picture, unless one of them wraps.
@@ -53,11 +60,16 @@ func (m *Model) hasLifelines() bool {
 
 // picturesHeight returns the number of lines that the runs fill if they have no sequence diagrams, including the gap below them.
 func (m *Model) picturesHeight() int {
-	h := m.describedPictureHeight(m.runWidth()) + legendHeight
-	if !m.hasLifelines() {
-		return h + 1
+	h := m.picturesHeightWithoutLifelines()
+	if m.hasLifelines() { // their frame takes the place of the gap
+		h += topology.UsualStripHeight + max(0, topology.StripFrameHeight(m.spacing())-1)
 	}
-	return h + topology.UsualStripHeight + max(1, topology.StripFrameHeight(m.spacing()))
+	return h
+}
+
+func (m *Model) picturesHeightWithoutLifelines() int {
+	const gap = 1
+	return m.describedPictureHeight(m.runWidth()) + legendHeight + gap
 }
 
 // textTop returns the first line of the body that a text of h lines takes.
@@ -83,6 +95,9 @@ func (m *Model) textTopBeneathRuns(h int) int {
 	top := m.picturesHeight()
 	if m.fitsDiagramBeneath(m.runWidth(), lowest-top) {
 		return lowest
+	}
+	if cutsFrames := lowest < top && m.spacing().Gap > 0; cutsFrames { // so the text covers the lifelines altogether
+		top = m.picturesHeightWithoutLifelines()
 	}
 	return min(lowest, top)
 }

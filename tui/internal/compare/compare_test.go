@@ -167,7 +167,7 @@ func TestFirstDifference(t *testing.T) {
 	d.press("left").wantNoText("first difference")
 
 	same := open(t, uitest.Record(t, "queue"), uitest.Record(t, "queue"), Options{})
-	same.press("d").wantText("The runs have the same").wantNoText("messages (requests) for n clients")
+	same.press("d").wantText("The runs have the same").wantNoText("messages (and requests) for n clients")
 }
 
 func TestCompareFaultyAndFixedRuns(t *testing.T) {
@@ -179,16 +179,16 @@ func TestCompareFaultyAndFixedRuns(t *testing.T) {
 
 func TestChartScalesAndCrossover(t *testing.T) {
 	d := openHerdAndQueue(t, Options{})
-	d.wantText("messages (requests) for n clients, linear", " 25,150 (10,100)", " 1,095 (498)", "◀ queue is cheaper from here on", " 39 (18)  ◀").wantNoText("running ")
+	d.wantText("messages (and requests) for n clients", " 25,150 (10,100)", " 1,095 (498)", "◀ queue is cheaper from here on", " 39 (18)  ◀").wantNoText("running ")
 	for line := range strings.SplitSeq(d.screen(), "\n") {
 		if strings.Contains(line, "from here on") && !strings.Contains(line, " 4 ") {
 			t.Errorf("the crossover is marked in %q", line)
 		}
 	}
 	// With 100 clients, the herd lock needs 23 times as many messages, and its bar is 23 times as long.
-	d.wantText(strings.Repeat("▇", 37)+" 25,150", " ▇▇ 1,095", " │ 105 ")
-	d.press("S").wantText("clients, log", strings.Repeat("▇", 26)+" 1,095").press("S").wantText("clients, linear")
-	d.press("c").wantNoText("messages (requests) for n clients").press("c").wantText("messages (requests) for n clients")
+	d.wantText(strings.Repeat("▇", 36)+" 25,150", " ▇▇ 1,095", " │ 105 ")
+	d.press("S").wantText("log scale", strings.Repeat("▇", 25)+" 1,095").press("S").wantText("for n clients").wantNoText("log scale")
+	d.press("c").wantNoText("messages (and requests) for n clients").press("c").wantText("messages (and requests) for n clients")
 }
 
 func TestChartFillsIncrementally(t *testing.T) {
@@ -248,7 +248,7 @@ func TestWindowTooSmall(t *testing.T) {
 	d.SetSize(50, 40)
 	d.wantText("This window is 50 × 40.", "needs 60 × 18.")
 	d.SetSize(60, 18)
-	d.wantText("messages (requests) for n clients", "no client holds")
+	d.wantText("messages (and requests) for n clients", "no client holds")
 }
 
 func TestASCIIOutput(t *testing.T) {

@@ -53,7 +53,7 @@ func TestPagesAreReversible(t *testing.T) {
 }
 
 func TestChartTakesTurnsWithText(t *testing.T) {
-	const chart = "messages (requests) for n clients"
+	const chart = "messages (and requests) for n clients"
 	d := openCosts(t, 80, 24, "5").finishWork()
 	d.wantNoText(chart).press("w").wantText(chart).press("w").wantNoText(chart)
 	d.press("G").wantText(chart, "enter close").wantNoText("no znodes")

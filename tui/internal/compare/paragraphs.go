@@ -135,7 +135,7 @@ func (m *Model) wrap(sentences string, w int) []string {
 	if sentences == "" {
 		return nil
 	}
-	return look.Wrap(m.look.Transliterate(sentences), chrome.ProseWidth(w))
+	return chrome.WrapProse(m.look.Transliterate(sentences), w)
 }
 
 // A paragraph is a rendered text with the name of the run that it is about.

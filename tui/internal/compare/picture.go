@@ -2,6 +2,9 @@ package compare
 
 import (
 	"slices"
+	"strings"
+
+	"github.com/charmbracelet/x/ansi"
 
 	"lockstep/internal/analysis/hindsight"
 	"lockstep/internal/analysis/story"
@@ -131,21 +134,22 @@ func (m *Model) drawPictureRun(s *side, w, h int) []string {
 	return m.look.FitAll(lines, w, h)
 }
 
-// drawPicture renders a run's picture, and as much of its caption and its legend as fits in h lines. A caption that lacks lines is
-// marked as shortened or, beneath a boxed picture, left out.
+// drawPicture renders a run's picture, and as much of its caption and its legend as fits in h lines. It marks a caption that is cut.
 func (m *Model) drawPicture(s *side, at *pane.Moment, w, h int) []string {
 	size := m.pictureSize()
 	bare := size.Spaced(m.spacing())
 	full := bare + m.captionHeight()
 	h = max(bare, min(h, full))
-	cutsCaption := h < full-legendHeight
-	switch {
-	case size == topology.Compact && (cutsCaption || m.isFolded()):
+	captionEnd := full - legendHeight
+	if size == topology.Compact && (h < captionEnd || m.isFolded()) { // the picture then shortens the caption itself
 		return s.topology.View(at, w, h)
-	case cutsCaption:
-		h = bare
 	}
-	return s.topology.View(at, w, max(full, bare+topology.PaneHeight(w, 0)))[:h]
+	lines := s.topology.View(at, w, full)
+	cutsCaption := bare < h && h < captionEnd && strings.TrimSpace(ansi.Strip(lines[h])) != ""
+	if cutsCaption {
+		lines[h-1] = m.look.Fit(strings.TrimRight(lines[h-1], " ")+" "+m.look.Signs.Ellipsis, w)
+	}
+	return lines[:h]
 }
 
 // fitsDiagramBeneath reports whether a sequence diagram takes the w by h cells beneath a picture.

@@ -55,7 +55,7 @@ func TestSizeRefusedInChartIsNotOffered(t *testing.T) {
 
 func TestSimulatorDoesNotStandInForRealRun(t *testing.T) {
 	d := openCharted(t, 80, 24, fixture.OpenRealTrace(t, "herd"), uitest.Record(t, "queue")).finishWork()
-	d.press("G").wantText("real and simulated", "linear, simulated").wantNoText("r try")
+	d.press("G").wantText("real and simulated", "simulated: messages").wantNoText("r try")
 }
 
 func TestCostOfRealReleaseHasAllNotifications(t *testing.T) {

@@ -84,7 +84,7 @@ func TestDeadlockedRunIsNotReportedAsCheaper(t *testing.T) {
 		entrants = append(entrants, Simulated(name, s, nil, 1))
 	}
 	open(t, uitest.Record(t, "crash-persistent"), uitest.Record(t, "crash-ephemeral"), Options{Entrants: entrants, Sizes: []int{2, 4}, NoQuiz: true}).
-		wantNoText("✗ deadlock").press("w").wantText("✗ deadlock", " 44 (19)").wantNoText("is cheaper")
+		wantNoText("✗ stuck").press("w").wantText("✗ stuck", " 44 (19)").wantNoText("is cheaper")
 }
 
 // A stale holder is not described as holding the lock.

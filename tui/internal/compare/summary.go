@@ -27,6 +27,9 @@ func (m *Model) summaryRoom() int {
 	if m.hasBars() {
 		return m.bodyHeight() - minBarsHeight
 	}
+	if m.spacing().Gap > 0 { // the pictures keep their legends, and a notice finds a row
+		return m.pageRoom() - legendHeight - 1
+	}
 	return m.pageRoom()
 }
 
@@ -86,23 +89,26 @@ func (m *Model) ratioLines() []string {
 		labels = append(labels, s.label)
 		holds = append(holds, hold)
 	}
-	headline, counts := releasecost.Ratio(totals...)
-	details := i18n.JoinSentences(counts, comparability.LongerHoldNote(labels, holds), m.serversNote())
-	lines := look.Indent(m.headlineAndDetails(headline, details, chrome.ProseWidth(w-2)))
+	headline, brief, full := releasecost.Ratio(totals...)
+	notes := i18n.JoinSentences(comparability.LongerHoldNote(labels, holds), m.serversNote())
+	lines := look.Indent(m.headlineAndDetails(headline, i18n.JoinSentences(brief, notes), i18n.JoinSentences(full, notes), w-2))
 	if !m.isTallied() || m.clock.Running() {
 		clear(lines)
 	}
 	return lines
 }
 
-// headlineAndDetails wraps two texts to w cells. The second starts a new line, unless that takes more lines.
-func (m *Model) headlineAndDetails(headline, details string, w int) []string {
-	headline, details = m.look.Paint(look.Title, m.look.Transliterate(headline)), m.look.Transliterate(details)
-	apart, together := look.Wrap(headline+"\n"+details, w), look.Wrap(i18n.JoinSentences(headline, details), w)
-	if len(apart) > len(together) {
-		return together
+// headlineAndDetails wraps a headline and its details to as few lines of w cells as possible. It prefers the full details to the
+// brief ones, and a new line between the two texts.
+func (m *Model) headlineAndDetails(headline, brief, full string, w int) []string {
+	headline = m.look.Paint(look.Title, m.look.Transliterate(headline))
+	brief, full = m.look.Transliterate(brief), m.look.Transliterate(full)
+	forms := [][]string{
+		chrome.WrapProse(headline+"\n"+full, w),
+		chrome.WrapProse(headline+"\n"+brief, w),
+		chrome.WrapProse(i18n.JoinSentences(headline, brief), w),
 	}
-	return apart
+	return slices.MinFunc(forms, func(a, b []string) int { return len(a) - len(b) })
 }
 
 // clockNote keeps the user from judging the locks by the times at which their runs end.

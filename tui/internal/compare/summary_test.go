@@ -37,7 +37,7 @@ func TestCostsEndOnBars(t *testing.T) {
 	for _, size := range summarySizes {
 		d.SetSize(size[0], size[1])
 		d.press("G").wantText("20 clients", "38", "█", "420 in total", "joining took 39", "98 in total", "joining took 59",
-			"herd needs 4.8× as many messages as queue.", "r try 100 clients").wantNoText("no znodes")
+			"herd needs 4.8× as many messages as queue:", "r try 100 clients").wantNoText("no znodes")
 	}
 }
 
@@ -49,7 +49,7 @@ func TestSummaryExplainsClocksAndCountsNotifications(t *testing.T) {
 
 func TestSummaryHasOneHeadlineAndOneFormat(t *testing.T) {
 	d := openCosts(t, 160, 45, "50").finishWork()
-	d.press("G").wantText("herd needs 11.6× as many messages", "6,325 vs. 545", "requests: 2,550 vs. 248", "▇ 6,325 (2,550)")
+	d.press("G").wantText("herd needs 11.6× as many messages", "6,325 vs. 545", "2,550 vs. 248 requests", "▇ 6,325 (2,550)")
 	ungrouped := regexp.MustCompile(`\d{4}`)
 	for _, view := range []string{"G", "T"} {
 		if screen := d.press(view).screen(); ungrouped.MatchString(screen) {
@@ -70,7 +70,7 @@ func TestTwoReleasesHaveNoBars(t *testing.T) {
 var unwrap = strings.NewReplacer("│", "", " ", "", "\u00a0", "", "\n", "").Replace
 
 func TestDeadlockEndsOnOutcomes(t *testing.T) {
-	const chart = "messages (requests) for n clients"
+	const chart = "messages (and requests) for n clients"
 	d := openCharted(t, 80, 24, uitest.Record(t, "crash-persistent"), uitest.Record(t, "crash-ephemeral")).finishWork()
 	for _, size := range summarySizes {
 		d.SetSize(size[0], size[1])
@@ -122,14 +122,14 @@ func TestRatioNamesTheHoldOfPolling(t *testing.T) {
 		t.Fatal(err)
 	}
 	d := openCharted(t, 140, 40, uitest.Record(t, "herd", "n", "3"), uitest.RecordScenario(t, polling)).finishWork()
-	d.press("G").wantText("polling (5s holds) needs 6.0× as many messages as herd.", "hold would cost herd no more", "before release 1")
+	d.press("G").wantText("polling (5s holds) needs 6.0× as many messages as herd:", "hold would cost herd no more", "before release 1")
 }
 
 func TestNoChartGivesDeadlockAway(t *testing.T) {
 	for _, view := range [][]string{nil, {"T"}} {
 		d := openStory(t, 140, 40, uitest.Record(t, "crash-ephemeral"), uitest.Record(t, "crash-persistent"))
 		for _, screen := range d.press(view...).read() {
-			if strings.Contains(screen, "messages (requests) for n clients") {
+			if strings.Contains(screen, "messages (and requests) for n clients") {
 				t.Fatalf("a screen has the chart:\n%s", screen)
 			}
 		}

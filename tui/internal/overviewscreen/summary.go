@@ -32,8 +32,11 @@ func (m *Model) summary(h int) []string {
 	if len(means) > 0 {
 		needed++ // a blank line below the definition
 	}
-	table = look.Indent(look.Indent(table))
-	table = append(table, chrome.Spread(h-len(table)-needed, 1).Blank(m.look, m.w)...)
+	if framed := len(table) + frameHeight; framed+needed <= h {
+		table = m.box(msg.T("results"), framed, table)
+	} else {
+		table = look.Indent(look.Indent(table))
+	}
 	return append(table, m.box(title, h-len(table), means, notes)...)
 }
 

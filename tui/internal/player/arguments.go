@@ -45,7 +45,7 @@ func (m *Model) narration() narration {
 
 func (m *Model) runEnd() runEnd {
 	return runEnd{task: m.task(), text: m.summaryText(), tree: m.tree, opts: m.opts, replay: &m.replay, width: m.w,
-		withKeyStepLabel: m.withKeyStepLabel}
+		usualHeight: m.geometry().steadyHeight(), withKeyStepLabel: m.withKeyStepLabel}
 }
 
 func (m *Model) summaryText() summaryText {

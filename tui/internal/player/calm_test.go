@@ -10,7 +10,6 @@ import (
 	"lockstep/internal/repotest/tier"
 	"lockstep/internal/repotest/uitest"
 	"lockstep/scenarios"
-	"lockstep/tui/internal/chrome"
 )
 
 // largeWindows ends with two that are wide and low. The last is folded.
@@ -89,7 +88,7 @@ func TestZoomKeepsTheExplanation(t *testing.T) {
 		d := openInWindow(t, rec, window, Options{NoQuiz: true})
 		for _, key := range []string{"z", "s", "s", "T", "T", "tab"} { // each zooms another pane, or in another layout
 			d.press(key)
-			text := d.m.narration().explanationLines(chrome.ProseWidth(d.m.geometry().textWidth() - 4))
+			text := d.m.narration().explanationLines(d.m.geometry().textWidth() - 4)
 			d.expect("esc restore", "╭ why", uitest.Text(text[:1]))
 		}
 	})

@@ -40,7 +40,15 @@ func (d *driver) expectResult(want exercise.Result) *driver {
 	if headline, _, _ := strings.Cut(s.Headline, "\n"); !strings.Contains(words(d.screen()), words(headline)) {
 		d.t.Fatalf("the headline %q is not whole:\n%s", headline, d.screen())
 	}
-	return d.expect("\n "+sign+" ").expectAbsent("╭ why", "╭ summary", "  step ")
+	if !startsLine(d.screen(), sign) {
+		d.t.Fatalf("no line starts with %q:\n%s", sign, d.screen())
+	}
+	return d.expectAbsent("╭ why", "╭ summary", "  step ")
+}
+
+// startsLine reports whether a word is the first of a line, inside any frame.
+func startsLine(screen, word string) bool {
+	return strings.Contains(screen, "\n "+word+" ") || strings.Contains(screen, "\n│ "+word+" ")
 }
 
 // Package check grades the solution of every exercise.

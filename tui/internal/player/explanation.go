@@ -1,6 +1,7 @@
 package player
 
 import (
+	"slices"
 	"strings"
 
 	tea "charm.land/bubbletea/v2"
@@ -52,7 +53,10 @@ func (m *Model) neededExplanationHeight() int {
 }
 
 // A stepText is the text of a step, without line breaks that depend on the width.
-type stepText struct{ calls, definition, rest string }
+type stepText struct {
+	calls, definition, rest string
+	paragraphs              int // in all three
+}
 
 // explanationCache holds the explanations of a run's first steps and the height of the longest.
 type explanationCache struct {
@@ -60,32 +64,41 @@ type explanationCache struct {
 	inherited []stepText // those of the texts that the previous branch had already collected
 	idleText  string     // what a driven run says at its last step; computed lazily
 
-	width                 int
-	lines, linesWithCalls int // the longest text wraps to this many lines at that width
+	width   int
+	longest textLines // at that width
+}
+
+// textLines holds the greatest numbers of lines that the steps of a run take.
+type textLines struct {
+	main   int // without the calls and the definition
+	all    int
+	spaced int // with a blank line between the paragraphs
 }
 
 // maxScannedSteps limits the number of steps that are examined to size the layout. It is large enough to cover a
 // built-in lesson.
 const maxScannedSteps = 100
 
-// maxLines returns the number of lines of the run's longest explanation at width w, without and with its calls and definition.
-// It considers at most maxScannedSteps steps.
-func (cache *explanationCache) maxLines(w int) (lines, withCalls int) {
-	if cache.width != w {
-		cache.width, cache.lines, cache.linesWithCalls = w, 0, 0
-		for _, text := range cache.texts {
-			n := len(look.Wrap(text.rest, chrome.ProseWidth(w)))
-			cache.lines = max(cache.lines, n)
-			if text.definition != "" {
-				n += len(look.Wrap(text.definition, chrome.ProseWidth(w)))
-			}
-			if text.calls != "" {
-				n += min(len(look.Wrap(text.calls, w)), maxCallRows)
-			}
-			cache.linesWithCalls = max(cache.linesWithCalls, n)
-		}
+// maxLines measures the run's longest explanations at width w. It considers at most maxScannedSteps steps.
+func (cache *explanationCache) maxLines(w int) textLines {
+	if cache.width == w {
+		return cache.longest
 	}
-	return cache.lines, cache.linesWithCalls
+	var longest textLines
+	for _, text := range cache.texts {
+		n := len(look.Wrap(text.rest, chrome.ProseWidth(w)))
+		longest.main = max(longest.main, n)
+		if text.definition != "" {
+			n += len(chrome.WrapProse(text.definition, w))
+		}
+		if text.calls != "" {
+			n += min(len(look.Wrap(text.calls, w)), maxCallRows)
+		}
+		longest.all = max(longest.all, n)
+		longest.spaced = max(longest.spaced, n+text.paragraphs-1)
+	}
+	cache.width, cache.longest = w, longest
+	return longest
 }
 
 // scannedBranch returns the current branch, after it has filled in what the layout needs to know about its steps. A seek
@@ -104,7 +117,6 @@ func (m *Model) scannedBranch() *branch {
 // collectExplanations returns the text of each step, as if every question were answered at the greatest length. It
 // covers at most the first maxScannedSteps steps. As a side effect, it calls observeStep for each of them.
 func (m *Model) collectExplanations() []stepText {
-	const unwrapped = 1 << 20
 	b := m.currentBranch()
 	cursor, step, sheet, moment := b.cursor, b.step, b.quiz, b.moment
 	b.cursor, b.quiz = b.rec.Trace.Cursor(), m.predictions().longestAnswers()
@@ -118,16 +130,28 @@ func (m *Model) collectExplanations() []stepText {
 		} else {
 			n := m.narration()
 			n.picture = &m.panes.topology // the user may switch to it later
-			texts[i] = stepText{
-				calls:      strings.Join(n.calls(unwrapped, maxCallRows), "\n"),
-				definition: strings.Join(n.definition(unwrapped), "\n"),
-				rest:       strings.Join(n.mainText(unwrapped), "\n"),
-			}
+			texts[i] = n.unwrappedText()
 		}
 		m.panes.observeStep(b, m.moment())
 	}
 	b.cursor, b.step, b.quiz, b.moment = cursor, step, sheet, moment
 	return texts
+}
+
+// unwrappedText returns the text of the current step.
+func (n narration) unwrappedText() stepText {
+	const unwrapped = 1 << 20
+	calls := n.calls(unwrapped, maxCallRows)
+	definition := n.definitionText()
+	paragraphs := []string{
+		n.look.Transliterate(n.explanation()),
+		strings.Join(n.predictions.feedback(unwrapped), "\n"),
+		strings.Join(n.invitation(unwrapped), "\n"),
+	}
+	paragraphs = slices.DeleteFunc(paragraphs, func(text string) bool { return text == "" })
+	text := stepText{calls: strings.Join(calls, "\n"), definition: definition, rest: strings.Join(paragraphs, "\n")}
+	text.paragraphs = len(paragraphs) + min(1, len(calls)) + min(1, len(definition))
+	return text
 }
 
 // inheritExplanations takes over the texts of the steps that b shares with another branch. With many clients, narrating them again

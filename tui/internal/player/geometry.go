@@ -43,19 +43,27 @@ func (g geometry) pictureSize() topology.Size {
 }
 
 // pictureHeight returns the height of the picture, the lines that describe it and the gap below them, at width w. An outline of
-// znodes has no fixed size, so it gets up to half of a tall window.
+// znodes has no fixed size, so it may be taller.
 func (g geometry) pictureHeight(w int) int {
 	h := g.describedHeight(w)
 	if g.panes.topology.IsOutline(g.branch.rec) {
-		h = max(h, g.panes.topology.OutlineHeight(g.branch.rec, w, (g.windowHeight-frameRows)/2, g.spacing()))
+		h = max(h, g.panes.topology.OutlineHeight(g.branch.rec, w, g.maxOutlineHeight(w), g.spacing()))
 	}
 	return h + g.addedStripRows(w) + g.gapBelowPicture(w)
 }
 
+// maxOutlineHeight gives an outline half of the window. That of a lesson may also take the rows that the usual text leaves.
+func (g geometry) maxOutlineHeight(w int) int {
+	body := g.windowHeight - frameRows
+	if !g.isCalm() || g.panes.asksForPanes() || g.spacing().Gap == 0 {
+		return body / 2
+	}
+	return max(body/2, body-easyTextHeight-g.addedStripRows(w)-g.gapBelowPicture(w))
+}
+
 // describedHeight returns the height of the picture of a lock with its headline and its legend, at width w.
 func (g geometry) describedHeight(w int) int {
-	spacing := g.spacing()
-	return topology.PaneHeight(w, g.pictureSize()) + spacing.Arrows + spacing.Gap
+	return g.pictureSize().Spaced(g.spacing()) + g.panes.topology.CaptionHeight(g.branch.rec, w)
 }
 
 // addedStripRows returns the lines that the lifelines add to a picture of width w. In a window without gaps, they take the
@@ -147,12 +155,14 @@ func (g geometry) hasPanesBeside() bool {
 
 // longestTextHeight returns the height that the run's longest explanation or question needs beneath the picture.
 func (g geometry) longestTextHeight() int {
-	_, lines := g.branch.explanations.maxLines(g.w - 4)
+	lines := g.branch.explanations.maxLines(g.w - 4).all
 	return max(lines+2, g.predictions.maxQuestionHeight(g.w, g.h), minTextHeight)
 }
 
-// wholeTextHeight returns the height at which the explanation has all of its text, and usually its blank lines too.
-func (g geometry) wholeTextHeight() int { return max(g.longestTextHeight(), easyTextHeight) }
+// wholeTextHeight returns the height at which the explanation has all of its text, with the blank lines between its paragraphs.
+func (g geometry) wholeTextHeight() int {
+	return max(g.longestTextHeight(), g.branch.explanations.maxLines(g.w-4).spaced+2)
+}
 
 // textHeightBeneathPicture returns the height that the run's longest explanation or question needs. It includes the remaining
 // lines too, unless they can hold the other panes.
@@ -162,7 +172,7 @@ func (g geometry) textHeightBeneathPicture() int {
 	case g.showsOnlyPicture():
 		return rows
 	case g.isCalm() && g.codeFitsBeneathText():
-		return g.wholeTextHeight() + g.paragraphGaps()
+		return g.wholeTextHeight()
 	case g.hasPanesBeside():
 		return min(need, g.h-frameRows-g.pictureHeight(g.w-g.sidebarWidth()))
 	case g.panes.asksForPanes():
@@ -182,7 +192,7 @@ func (g geometry) steadyHeight() int {
 	if g.panes.topologyVisible() {
 		return g.textHeightBeneathPicture()
 	}
-	lines, _ := g.branch.explanations.maxLines(g.w - 4)
+	lines := g.branch.explanations.maxLines(g.w - 4).main
 	need := lines + 2
 	if g.hasSteadySidebar() {
 		need = max(need, g.predictions.maxQuestionHeight(g.w, g.h))
@@ -250,7 +260,7 @@ func (g geometry) rightStripHeight(spare int) int {
 
 // zoomedTextHeight returns the height of the explanation beneath a zoomed pane, unless a long step needs more.
 func (g geometry) zoomedTextHeight() int {
-	_, lines := g.branch.explanations.maxLines(g.w - 4)
+	lines := g.branch.explanations.maxLines(g.w - 4).all
 	return max(minTextHeightBeneathCode, min(lines+2, g.h/4))
 }
 

@@ -219,8 +219,12 @@ func (m *Model) drawPane(r rect) []string {
 	if r.pane == countsPane && m.showsSummary() { // the summary's counts are those of the end
 		moment = m.moment()
 	}
+	code, isCode := p.(*pane.Source)
+	if isCode {
+		code.HidesComments = m.commentsWouldSpoil()
+	}
 	box := m.look.Box(title, p.View(moment, max(0, r.w-2), max(0, r.h-2)), r.w, r.h, r.pane == m.panes.focus)
-	if code, ok := p.(*pane.Source); ok {
+	if isCode {
 		from, to, all := code.VisibleRows()
 		return chrome.WithFooter(m.look, box, strings.TrimSpace(chrome.RangeLabel(m.look, from, to, all)))
 	}

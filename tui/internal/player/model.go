@@ -294,10 +294,10 @@ func (m *Model) handleKey(msg tea.KeyPressMsg) tea.Cmd {
 }
 
 // paneForKey returns the pane that may handle a key first. That is the focused one, or the code with which the lesson has opened.
-// The latter leaves the page keys to a presentation remote.
+// The latter only scrolls by lines, and so leaves the page keys to a presentation remote.
 func (m *Model) paneForKey(name string) pane.Pane {
 	action := keys.Player.ActionOf(name)
-	if isForCode := action == keys.Up || action == keys.Down || action == keys.Diff; isForCode && m.showsOfferedCode() {
+	if scrolls := action == keys.Up || action == keys.Down; scrolls && m.showsOfferedCode() {
 		return m.panes.all[sourcePane].pane
 	}
 	return m.panes.all[m.panes.focus].pane

@@ -66,17 +66,18 @@ func (n narration) allText(w int) []string {
 
 // mainText returns the text of the current step apart from its calls and definition, wrapped to w cells.
 func (n narration) mainText(w int) []string {
-	return slices.Concat(n.explanationLines(w), n.predictions.feedback(w), n.invitation(w))
+	prose := chrome.ProseWidth(w)
+	return slices.Concat(n.explanationLines(w), n.predictions.feedback(prose), n.invitation(prose))
 }
 
 // requiredText returns the text that does not depend on spare room. It has the required calls, and no definition.
 func (n narration) requiredText(w int) []string {
-	return slices.Concat(n.requiredCalls(w, maxCallRows), n.mainText(chrome.ProseWidth(w)))
+	return slices.Concat(n.requiredCalls(w, maxCallRows), n.mainText(w))
 }
 
 // explanationLines returns the full explanation of the current step, wrapped to w cells.
 func (n narration) explanationLines(w int) []string {
-	return look.Wrap(n.look.Transliterate(n.explanation()), w)
+	return chrome.WrapProse(n.look.Transliterate(n.explanation()), w)
 }
 
 // explanation returns the full explanation of the current step.
@@ -111,7 +112,7 @@ func (n narration) opening() string {
 // fitText returns the text of the current step in at most h lines, and reports whether it includes a definition.
 func (n narration) fitText(w, h int) (lines []string, definesTerm bool) {
 	prose := chrome.ProseWidth(w)
-	explanation, feedback, invitation := n.explanationLines(prose), n.predictions.feedback(prose), n.invitation(prose)
+	explanation, feedback, invitation := n.explanationLines(w), n.predictions.feedback(prose), n.invitation(prose)
 	room := h - len(explanation) - len(feedback) - len(invitation)
 	calls := n.requiredCalls(w, max(room, min(1, h-1)))
 	if len(calls) > room {
@@ -120,7 +121,7 @@ func (n narration) fitText(w, h int) (lines []string, definesTerm bool) {
 	if !n.putsDefinitionsFirst() {
 		calls = n.callsAvoiding(scene.LosesCall, w, room)
 	}
-	definition := n.definition(prose)
+	definition := n.definition(w)
 	if len(calls)+len(definition) > room {
 		definition = nil
 	}

@@ -8,6 +8,7 @@ import (
 	"lockstep/internal/i18n"
 	"lockstep/internal/presentation/look"
 	"lockstep/internal/presentation/walkthrough"
+	"lockstep/tui/internal/chrome"
 )
 
 // primer returns what the first step of a lesson says only outside the course, or "" at any other moment.
@@ -56,11 +57,18 @@ func (n narration) putsDefinitionsFirst() bool {
 
 // definition renders the definition of the current step's new term, if the player shows it.
 func (n narration) definition(w int) []string {
+	if text := n.definitionText(); text != "" {
+		return chrome.WrapProse(text, w)
+	}
+	return nil
+}
+
+func (n narration) definitionText() string {
 	term, ok := n.newTerm()
 	if !ok || !n.showsDefinitions() {
-		return nil
+		return ""
 	}
-	return look.Wrap(n.look.Transliterate(i18n.WithLabel(n.look.Paint(look.Title, term.Name), term.Means)), w)
+	return n.look.Transliterate(i18n.WithLabel(n.look.Paint(look.Title, term.Name), term.Means))
 }
 
 // newTermHint names the current step's new term and the key that explains it. It returns "" if there is no such term, or the

@@ -65,12 +65,28 @@ func TestKeysCloseTheOfferedCode(t *testing.T) {
 		d.press("right").expect("s code").expectAbsent("╭ code")
 		d.press("s").expect("╭ code")
 	}
-	d := openQueueIn(t, tier.LargeWindow).press("right", "right", "right", "right", "f", "3", "c").expect("├ crash c3", "╭ code")
+	d := openQueueIn(t, [2]int{200, 50}).press("right", "right", "right", "right", "f", "3", "c").expect("├ crash c3", "╭ code")
 	d.press("esc").expect("╭ code").expectAbsent("├ crash c3") // the move is the innermost thing
 }
 
 func TestKeyShowsTheCodeThatASummaryHides(t *testing.T) {
 	openQueueIn(t, tier.LargeWindow).press("G").expectAbsent("╭ code").press("s").expect("╭ code")
+}
+
+func TestOfferedCodeGivesNothingAway(t *testing.T) {
+	tall := [2]int{200, 70}
+	for _, lesson := range []string{"article", "gone-before-watch", "predecessor-died"} {
+		d := openInWindow(t, uitest.Record(t, lesson), tall, Options{NoQuiz: true}).press("d")
+		d.atEveryStep(func() { d.expect("╭ code", "def acquire").expectAbsent("# ", `"""`, "\n│+ ") })
+		d.press("s", "s").expect("# bug")
+	}
+	const answer = "deleted when the session expires"
+	d := openInWindow(t, uitest.Record(t, "crash-ephemeral"), tall, Options{}).press("right").expect("what do you think?", "╭ code")
+	d.expectAbsent(answer).press("enter").expect(answer)
+}
+
+func TestMenuOfMovesTakesThePlaceOfTheOfferedCode(t *testing.T) {
+	openQueueIn(t, tier.LargeWindow).press("right", "f").expect("what if").expectAbsent("╭ code").press("esc").expect("╭ code")
 }
 
 func TestOfferedCodeScrollsButLeavesThePageKeys(t *testing.T) {

@@ -54,8 +54,7 @@ func (m *Model) requestReleaseCosts() tea.Cmd {
 
 // releaseBarsHeight returns the number of lines of the bars, which leave room for the summary.
 func (m *Model) releaseBarsHeight() int {
-	const maxHeight = 24 // taller bars would show no more
-	return min(maxHeight, m.h-frameRows-max(easyTextHeight, m.bottomOverlayHeight()))
+	return m.h - frameRows - max(minTextHeight, m.bottomOverlayHeight())
 }
 
 // showsReleaseBars reports whether the bars are the summary's picture. That takes a tall window, in which the user has asked for

@@ -11,8 +11,6 @@ import (
 const (
 	gaps = 2 // above and below the lines that describe the picture
 
-	maxParagraphGaps = 3 // between the calls, the explanation, a definition and an invitation
-
 	// lifelineRows is what the usual lifelines add to a picture with gaps. Their frame takes the place of the second gap.
 	lifelineRows = topology.UsualStripHeight + 1
 
@@ -62,18 +60,13 @@ func (g geometry) framedStripRows(spacing chrome.Spacing) int {
 	frame := topology.StripFrameHeight(spacing)
 	unused := g.rowsBeyondUsual() - spacing.Arrows - spacing.Gap - frame
 	if g.keepsRowsForPanes() {
-		unused -= roomyPanesHeight + maxParagraphGaps
+		unused -= roomyPanesHeight
 	}
 	rows := g.panes.topology.StripHeight(g.branch.rec, max(topology.UsualStripHeight, unused))
 	if rows == 0 {
 		return 0
 	}
 	return rows + frame
-}
-
-// paragraphGaps returns the lines that the text above the code gains for blank lines between its paragraphs.
-func (g geometry) paragraphGaps() int {
-	return max(0, min(maxParagraphGaps, g.windowRowsBeneathPicture()-g.wholeTextHeight()-roomyPanesHeight))
 }
 
 // gapBelowPicture returns the blank lines with which a picture of width w ends.

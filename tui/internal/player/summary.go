@@ -43,6 +43,8 @@ type runEnd struct {
 	replay *realReplay
 	width  int // of the key bar
 
+	usualHeight int // of the box that the summary replaces
+
 	// withKeyStepLabel extends a title, within w cells, to say which step the picture shows.
 	withKeyStepLabel func(title string, w int) string
 }
@@ -237,9 +239,11 @@ func (s *summary) view(from host, w, h int) []string {
 		title = strings.ToUpper(i18n.Text(term))
 	}
 	room := h - 2
-	lines := end.text.lines(chrome.ProseWidth(inner), false)
+	lines := end.text.lines(inner, false)
 	if len(lines) > room {
-		lines = end.text.lines(chrome.ProseWidth(inner), true)
+		lines = end.text.lines(inner, true)
+	} else if spaced := end.text.spacedLines(inner); len(spaced) <= min(room, end.usualHeight-2) {
+		lines = spaced
 	}
 	room = max(0, min(room, len(lines)))
 	s.pageHeight = room

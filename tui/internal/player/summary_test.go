@@ -172,3 +172,8 @@ func TestSummaryWithoutComparison(t *testing.T) {
 		t.Errorf("the what-if offers only %v", offers)
 	}
 }
+
+func TestSummarySetsItsFiguresApartInSpareRows(t *testing.T) {
+	d := openInWindow(t, uitest.Record(t, "queue"), [2]int{80, 24}, Options{NoQuiz: true}).press("G")
+	d.expect("│" + strings.Repeat(" ", 78) + "│\n│ Total for")
+}

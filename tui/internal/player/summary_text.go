@@ -10,6 +10,7 @@ import (
 	"lockstep/internal/presentation/parttable"
 	"lockstep/internal/presentation/walkthrough"
 	"lockstep/internal/text/cmdline"
+	"lockstep/tui/internal/chrome"
 	"lockstep/tui/internal/confirm"
 )
 
@@ -23,6 +24,18 @@ type summaryText struct {
 // lines renders the summary in lines of at most w cells.
 func (s summaryText) lines(w int, short bool) []string {
 	return wrapParagraphs(s.look, s.paragraphs(short), w)
+}
+
+// spacedLines renders the whole summary with a blank line on each side of the run's figures.
+func (s summaryText) spacedLines(w int) (lines []string) {
+	paragraphs := s.paragraphs(false)
+	for i, p := range paragraphs {
+		if i > 0 && (p.Role == look.Fresh) != (paragraphs[i-1].Role == look.Fresh) {
+			lines = append(lines, "")
+		}
+		lines = append(lines, wrapParagraphs(s.look, paragraphs[i:i+1], w)...)
+	}
+	return lines
 }
 
 // paragraphs returns the text of the summary: the run's outcome and the quiz score.
@@ -100,7 +113,7 @@ func (s summaryText) details(w int) []string {
 
 func wrapParagraphs(l *look.Look, paragraphs []paragraph, w int) (lines []string) {
 	for _, p := range paragraphs {
-		lines = append(lines, l.Wrap(p.Role, p.Text, w)...)
+		lines = append(lines, chrome.WrapProse(l.Paint(p.Role, p.Text), w)...)
 	}
 	return lines
 }

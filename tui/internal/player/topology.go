@@ -38,7 +38,8 @@ func (m *Model) fillsWithPanes(h int) bool {
 	case m.showsSummary() && !m.panes.asksForPanes(): // a summary has one picture
 		return false
 	case m.geometry().isCalm():
-		return h >= m.panes.all[sourcePane].minHeight
+		isOpen := m.panes.asksForPanes() || m.showsOfferedCode()
+		return isOpen && h >= m.panes.all[sourcePane].minHeight
 	}
 	return h >= m.panes.all[znodesPane].minHeight
 }

@@ -235,7 +235,16 @@ func (s *verdictScreen) view(from host, w, h int) []string {
 		return replay.Render(wb.look, w, h, text)
 	}
 	room := max(0, h-len(text.Hint))
-	return wb.look.FitAll(append(wb.look.FitAll(text.Verdict, w, room), text.Hint...), w, h)
+	return wb.look.FitAll(append(s.withoutBoard(wb, w, room), text.Hint...), w, h)
+}
+
+// withoutBoard renders only the verdict in h lines of w cells. It has a frame if that leaves room for all of it.
+func (s *verdictScreen) withoutBoard(wb workbench, w, h int) []string {
+	const border = 2
+	if lines := s.boardText(wb, w-border).Verdict; len(lines)+border <= h {
+		return wb.look.Box(format(wb.look, "title.verdict"), lines, w, h, false)
+	}
+	return wb.look.FitAll(s.boardText(wb, w).Verdict, w, h)
 }
 
 // boardText renders the verdict, the caption of any replay, and the hint in lines of w cells.

@@ -222,7 +222,7 @@ func TestPassShowsTheRunOfItsNote(t *testing.T) {
 	d.m.SetSize(80, 24)
 	code := strings.Replace(unsortedQueue, "= children()", `= by_number(children(), "lock-")`, 1)
 	code = strings.Replace(code, "if w:\n            wait(w)", "wait(w, timeout = 60000)", 1)
-	d.submit(code).expectResult(exercise.Passed).expect("\n ! ", "b run of the note")
+	d.submit(code).expectResult(exercise.Passed).expect("\n│ ! ", "b run of the note")
 	d.press("b").expectBoard().expectAbsent("✓", "Fixed").press("esc").expectResult(exercise.Passed)
 }
 

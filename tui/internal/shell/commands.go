@@ -39,12 +39,15 @@ func newCommandFinder(session *scenarios.Shell) commandFinder {
 	return commandFinder{regexp.MustCompile(strings.Join(forms, "|"))}
 }
 
-// paint styles a text in a role, and its commands in that of the prompt.
+const noBreakSpace = "\u00a0"
+
+// paint styles a text in a role, and its commands in that of the prompt. Their spaces no longer break a line.
 func (f commandFinder) paint(l *look.Look, role look.Role, text string) string {
 	var painted strings.Builder
 	done := 0
 	for _, span := range f.find(text) {
-		painted.WriteString(l.Paint(role, text[done:span.start]) + l.Paint(look.Focus, text[span.start:span.end]))
+		command := strings.ReplaceAll(text[span.start:span.end], " ", noBreakSpace)
+		painted.WriteString(l.Paint(role, text[done:span.start]) + l.Paint(look.Focus, command))
 		done = span.end
 	}
 	return painted.String() + l.Paint(role, text[done:])

@@ -10,8 +10,7 @@ import (
 // console, which is the last frame. A tree that has no room there goes to the left of the task or, in the sandbox, of the console.
 
 const (
-	minConsoleHeight   = 4 // the frame, a line of output and the prompt
-	usualConsoleHeight = frame + minOutputRows + 1
+	minConsoleHeight   = 4  // the frame, a line of output and the prompt
 	roomyConsoleHeight = 11 // holds a command with its output, a hint and the previous command
 	sharedBorder       = 1  // the row that a tight task and the console have in common
 )
@@ -23,13 +22,12 @@ func (m *Model) body(h int) []string {
 		spacing := chrome.Spread(h-int(size)-m.roomyTextHeight(), 1)
 		return m.above(m.picture.draw(m.look, m.scene, m.w, size, spacing), h)
 	}
+	if m.task == nil {
+		return m.sandbox(h)
+	}
 	usual, need := topology.TreeHeight(m.treeSize), topology.TreeHeight(len(m.scene.Entries))
-	limit := m.maxTreeHeight(h)
-	switch {
-	case m.task == nil && max(usual, need) > limit:
-		w := m.treeColumnWidth()
-		return look.Beside(m.drawTree(w, h), m.console(m.output, m.w-w, h))
-	case usual > limit:
+	limit := h - m.usualTextHeight()
+	if usual > limit {
 		return m.treeBesideTask(max(usual, need), h)
 	}
 	spacing := chrome.Spread(h-usual-m.roomyTextHeight(), 1)
@@ -37,12 +35,16 @@ func (m *Model) body(h int) []string {
 	return m.above(append(tree, spacing.Blank(m.look, m.w)...), h)
 }
 
-// maxTreeHeight returns the height to which a tree above the text may grow, of h lines.
-func (m *Model) maxTreeHeight(h int) int {
-	if m.task == nil {
-		return min(h-m.neededConsoleHeight(), h*2/3)
+// sandbox gives half of h lines to the tree, and the rest to the console. Once the tree has outgrown them, each has a column for
+// the rest of the session.
+func (m *Model) sandbox(h int) []string {
+	height := h / 2
+	if topology.TreeHeight(m.treeSize) > height {
+		w := m.w / 2
+		return look.Beside(m.drawTree(w, h), m.console(m.output, m.w-w, h))
 	}
-	return h - m.usualTextHeight()
+	gap := chrome.Spread(h-height-roomyConsoleHeight, 1).Blank(m.look, m.w)
+	return m.above(append(m.drawTree(m.w, height), gap...), h)
 }
 
 // usualTextHeight returns the lines that the picture leaves for the task and the console, if it can.
@@ -60,46 +62,44 @@ func (m *Model) above(picture []string, h int) []string {
 	return append(picture, m.taskAndConsole(m.w, h-len(picture))...)
 }
 
-// taskAndConsole renders the task, if there is one, above the console. The task keeps its height from step to step, and its text,
-// as long as the console can spare the lines.
+// taskAndConsole renders the task, if there is one, above the console.
 func (m *Model) taskAndConsole(w, h int) []string {
 	if m.task == nil {
 		return m.console(m.output, w, h)
 	}
-	f := taskFrame{w: w, hasText: true}
-	if height := m.steadyTaskHeight(f); h-height >= max(roomyConsoleHeight, m.neededConsoleHeight()) {
-		return append(m.drawTask(f, height), m.console(m.outputBeside(f), w, h-height)...)
+	roomy := taskFrame{w: w, hasText: true}
+	if height := m.steadyTaskHeight(roomy); h-height >= max(roomyConsoleHeight, m.neededConsoleHeight()) {
+		return append(m.drawTask(roomy, height), m.console(m.outputBeside(roomy), w, h-height)...)
 	}
-	f.isTight = true
-	h += sharedBorder
-	room := h - m.neededConsoleHeight()
+	both := h + sharedBorder
+	tight, height := m.tightTask(w, both)
+	return chrome.Stack(m.look, m.drawTask(tight, height), m.console(m.outputBeside(tight), w, both-height))
+}
+
+// tightTask returns the form and the height of a task that shares h lines with the console. As those become scarce, the task gives
+// up its steady height, then its text, and then the lines of its goal.
+func (m *Model) tightTask(w, h int) (f taskFrame, height int) {
+	f = taskFrame{w: w, isTight: true, hasText: true}
+	room, limit := h-m.neededConsoleHeight(), h-minConsoleHeight
+	if steady := m.steadyTaskHeight(f); steady <= room {
+		return f, steady
+	}
 	f.hasText = m.taskHeight(f) <= room
-	f.isBare = m.taskHeight(f) > h-minConsoleHeight
-	height := m.steadyTaskHeight(f)
-	if height > room || !f.hasText {
-		height = min(m.taskHeight(f), h-minConsoleHeight)
-	}
-	return chrome.Stack(m.look, m.drawTask(f, height), m.console(m.outputBeside(f), w, h-height))
+	f.isBare = m.taskHeight(f) > limit
+	return f, min(m.taskHeight(f), limit)
 }
 
-// treeBesideTask renders a tree that wants the given height and the task side by side, above the console.
+// treeBesideTask renders a tree that wants the given height and the task side by side, above the console. If they leave the console
+// too few lines, the task gives up its text, but never its step.
 func (m *Model) treeBesideTask(treeHeight, h int) []string {
-	w := m.treeColumnWidth()
-	f := taskFrame{w: m.w - w, isTight: true, hasText: true}
-	top := min(max(treeHeight, m.steadyTaskHeight(f)), h-usualConsoleHeight)
-	top = min(top, max(topology.TreeHeight(m.treeSize), h-m.neededConsoleHeight())) // as for an answer to help
-	f.hasText = m.taskHeight(f) <= top
-	top = max(top, min(m.taskHeight(f), h-minConsoleHeight))
-	return append(look.Beside(m.drawTree(w, top), m.drawTask(f, top)), m.console(m.outputBeside(f), m.w, h-top)...)
-}
-
-// treeColumnWidth returns the width of a tree that has something at its right.
-func (m *Model) treeColumnWidth() int {
 	const usualTaskWidth = 48
-	if m.task == nil {
-		return m.w / 2
-	}
-	return max(m.w*2/5, min(m.w/2, m.w-usualTaskWidth))
+	w := max(m.w*2/5, min(m.w/2, m.w-usualTaskWidth))
+	f := taskFrame{w: m.w - w, isTight: true, hasText: true}
+	wanted := max(treeHeight, m.steadyTaskHeight(f))
+	granted := min(wanted, h-m.neededConsoleHeight())
+	f.hasText = m.taskHeight(f) <= granted
+	top := max(granted, min(m.taskHeight(f), h-minConsoleHeight))
+	return append(look.Beside(m.drawTree(w, top), m.drawTask(f, top)), m.console(m.outputBeside(f), m.w, h-top)...)
 }
 
 // outputBeside returns the output, without the task's text if a frame has that.

@@ -121,6 +121,19 @@ func TestLargeTreeTakesAColumnOfTheSandbox(t *testing.T) {
 		d.paste(fmt.Sprintf("create /a%d\n", i))
 	}
 	d.expect("╮╭ shell", "├ a0 ", "├ a11 ", "-more")
+	d.paste("reset\n").expect("╮╭ shell", "-├ a0 ")
+}
+
+func TestSandboxStaysInPlaceWhileItsTreeFits(t *testing.T) {
+	d := open(t, "")
+	d.SetSize(tier.MediumWindow[0], tier.MediumWindow[1])
+	console := func() int { return strings.Count(strings.Split(uitest.Plain(d.View()), "\n╭ shell")[0], "\n") }
+	first := console()
+	for i := range 8 {
+		if d.paste(fmt.Sprintf("create /a%d\nhelp\n", i)); console() != first {
+			t.Fatalf("the console has left line %d:\n%s", first, uitest.Plain(d.View()))
+		}
+	}
 }
 
 func TestTreeAgreesWithTheListingOfTheRoot(t *testing.T) {

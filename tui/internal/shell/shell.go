@@ -52,7 +52,7 @@ type Model struct {
 	picture *taskPicture         // nil if the screen shows a tree
 	real    bool
 
-	treeSize      int // the znodes for which a tree always has room, so that the rest of the screen stays in place
+	treeSize      int // the most znodes of the task's solution or, in the sandbox, so far
 	commandFinder commandFinder
 
 	queue   []job              // jobs that have not started
@@ -275,6 +275,9 @@ func (m *Model) startJob() tea.Cmd {
 func (m *Model) finishJob(done jobDone) tea.Cmd {
 	polled, newStep := m.polling, done.progress.Steps != m.progress.Steps
 	m.cancel, m.polling, m.snapshot = nil, false, done.snapshot
+	if m.task == nil {
+		m.treeSize = max(m.treeSize, len(m.scene.Entries))
+	}
 	var copyLink tea.Cmd
 	for _, entry := range done.entries {
 		m.printEntry(entry, newStep)

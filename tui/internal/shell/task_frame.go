@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"lockstep/internal/course/locklimits"
 	"lockstep/internal/i18n"
 	"lockstep/internal/presentation/look"
 	"lockstep/scenarios"
@@ -57,7 +58,11 @@ func (m *Model) taskContents(f taskFrame, progress scenarios.TaskProgress) (titl
 // sentences renders a text for a frame of w cells, with its commands standing out.
 func (m *Model) sentences(role look.Role, text string, w int) []string {
 	painted := m.commandFinder.paint(m.look, role, m.look.Transliterate(text))
-	return look.Indent(look.Wrap(painted, chrome.ProseWidth(w-inset)))
+	lines := chrome.WrapProse(painted, w-inset)
+	for i, line := range lines {
+		lines[i] = " " + strings.ReplaceAll(line, noBreakSpace, " ") // so that a copied command works
+	}
+	return lines
 }
 
 // textLines renders the task's text, if the frame has it.
@@ -103,11 +108,11 @@ func (m *Model) drawTask(f taskFrame, h int) []string {
 	return m.look.Box(title, append(lines, text...), f.w, h, false)
 }
 
-// neededConsoleHeight returns the height that the console needs before a tree or the task's text may take any.
+// neededConsoleHeight returns the height that the console needs before the task's text may take any.
 func (m *Model) neededConsoleHeight() int {
 	const prompt = 1
 	rows := max(minOutputRows, m.answerLength)
-	if m.progress.Solved { // the conclusion and the limits of the lock matter more
+	if m.progress.Solved && locklimits.OfTask(m.task) != nil { // the table of its limits matters more
 		rows = max(rows, roomyConsoleHeight-frame-prompt)
 	}
 	return frame + rows + prompt

@@ -85,9 +85,16 @@ func TestStatFitsBelowTheInstructions(t *testing.T) {
 }
 
 func TestInstructionsMakeRoomForHelp(t *testing.T) {
-	d := open(t, "ephemeral").paste("help\n").expect("delete PATH", "More: help all")
+	d := open(t, "ephemeral").paste("help\n").expect("create [-e]", "crash, restart", "pgdn")
+	d.press("pgdown").expect("More: help all")
 	if d.paste("ls /\n"); !d.showsInstructions() {
 		t.Errorf("the instructions do not return:\n%s", uitest.Plain(d.View()))
+	}
+}
+
+func TestHelpStartsWithTheCommandsForZnodes(t *testing.T) {
+	for _, task := range []string{"", "tree"} {
+		open(t, task).paste("help\n").expect("# Commands:", "delete PATH")
 	}
 }
 

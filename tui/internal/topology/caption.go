@@ -26,7 +26,7 @@ func (p *Picture) drawScene() {
 		return
 	}
 	size := Compact
-	if h >= PaneHeight(w, Boxed)+p.spacing.Arrows+p.spacing.Gap {
+	if h >= Boxed.Spaced(p.spacing)+p.usualLinesBelow() {
 		size = Boxed
 	}
 	counts := p.counts()
@@ -102,6 +102,14 @@ func (p *Picture) drawSpacedStrip(r rect) {
 	default:
 		p.drawFramedStrip(r)
 	}
+}
+
+// usualLinesBelow returns the lines that usually describe the picture: the headline, if the run has any, and the footer.
+func (p *Picture) usualLinesBelow() int {
+	if !p.hasHeadlines() {
+		return maxFooterHeight
+	}
+	return PaneHeight(p.width, 0)
 }
 
 // hasHeadlines reports whether any scene of the run has a headline. A run without a lock has none.

@@ -22,11 +22,14 @@ func (p *Picture) drawOutline() {
 	}
 	room := h - caption
 	hasNetworkFault := len(p.scene.Links) > 0 || len(p.scene.Lost) > 0
-	if needsFooter := room > need || hasNetworkFault || !p.scene.IsRecipeTree(); needsFooter && room > minTreeHeight {
+	hasSpareRows := room > need || p.spacing.Gap > 0
+	needsFooter := hasSpareRows || hasNetworkFault || !p.scene.IsRecipeTree()
+	if needsFooter && room > minTreeHeight {
 		room--
 	}
 	height := max(min(room, need), room-p.framedStripHeight())
-	hasRowsForBoxes := height >= TreeHeight(p.mostZnodes()) || p.spacing.Gap > 0
+	const ampleZnodes = 9 // a tree that is larger still would lose rows anyway
+	hasRowsForBoxes := height >= TreeHeight(min(p.mostZnodes(), ampleZnodes))
 	clients := p.placeClients(height, hasRowsForBoxes)
 	frame, counts := rect{0, 0, p.width, clients.y}, p.counts()
 	if p.drawTree(frame, frame.interior(), clients, counts) {

@@ -84,7 +84,7 @@ func (p *Picture) drawRows(r rect) {
 	for i, row := range rows {
 		nameWidth = max(nameWidth, look.Width(guides[i]+row.Name))
 	}
-	nameWidth = min(nameWidth, max(r.w*2/5, r.w-detailsWidth))
+	nameWidth = min(nameWidth, max(r.w*2/5, r.w-p.detailsWidth(rows)))
 	for i, row := range rows {
 		e, indent := s.Entries[row.Entry], look.Width(guides[i])
 		p.text(r.x, r.y+i, guides[i], look.Faint)
@@ -103,9 +103,23 @@ func hasPlainRoot(s *scene.Scene) bool {
 }
 
 const (
-	watchersColumn = 20 // where the watchers start within the details, if there is room to align them
-	detailsWidth   = 42 // cells that a long name leaves for the details of its row
+	watchersColumn  = 20 // where the watchers start within the details, if there is room to align them
+	maxDetailsWidth = 42 // cells that a long name leaves for the details of its row
 )
+
+// detailsWidth returns the cells that the names of some rows leave for their details.
+func (p *Picture) detailsWidth(rows []scene.Row) (w int) {
+	const gap = 2
+	for _, row := range rows {
+		e := p.scene.Entries[row.Entry]
+		if row.Owner != "" || row.Watchers != "" || e.Timer != nil {
+			return maxDetailsWidth
+		}
+		contents, _ := e.Contents()
+		w = max(w, gap+look.Width(join("  ", contents, e.Label)))
+	}
+	return min(w, maxDetailsWidth)
+}
 
 // drawRowDetails draws a znode's data, kind, owner and watchers. The kind is the first to be omitted if r is narrow.
 func (p *Picture) drawRowDetails(r rect, e scene.Entry, row scene.Row) {
