@@ -19,7 +19,10 @@ const (
 )
 
 // A commandFinder finds the commands in a sentence. In each match, the one group that is not empty is the command.
-type commandFinder struct{ pattern *regexp.Regexp }
+type commandFinder struct {
+	pattern *regexp.Regexp
+	found   map[string][]span // by sentence, because each view measures all the steps of the task
+}
 
 func newCommandFinder(session *scenarios.Shell) commandFinder {
 	var names []string
@@ -36,7 +39,7 @@ func newCommandFinder(session *scenarios.Shell) commandFinder {
 		`(?:^|[^\w/])(` + option + `)`,
 		`(` + clientPrefix + `)`,
 	}
-	return commandFinder{regexp.MustCompile(strings.Join(forms, "|"))}
+	return commandFinder{regexp.MustCompile(strings.Join(forms, "|")), map[string][]span{}}
 }
 
 const noBreakSpace = "\u00a0"
@@ -56,7 +59,11 @@ func (f commandFinder) paint(l *look.Look, role look.Role, text string) string {
 // A span is a range of bytes.
 type span struct{ start, end int }
 
-func (f commandFinder) find(text string) (spans []span) {
+func (f commandFinder) find(text string) []span {
+	spans, isKnown := f.found[text]
+	if isKnown {
+		return spans
+	}
 	for _, match := range f.pattern.FindAllStringSubmatchIndex(text, -1) {
 		for group := 2; group < len(match); group += 2 {
 			if match[group] >= 0 {
@@ -64,5 +71,6 @@ func (f commandFinder) find(text string) (spans []span) {
 			}
 		}
 	}
+	f.found[text] = spans
 	return spans
 }
