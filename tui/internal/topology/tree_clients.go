@@ -23,7 +23,7 @@ type clientArea struct {
 
 // placeClients returns the area of the clients at the bottom of h lines.
 func (p *Picture) placeClients(h int, hasRowsForBoxes bool) clientArea {
-	area := clientArea{rect: rect{x: 1, w: p.width - 2}}
+	area := clientArea{x: 1, w: p.width - 2}
 	if hasRowsForBoxes {
 		area.columnWidth = p.clientColumnWidth()
 	}
