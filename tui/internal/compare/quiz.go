@@ -160,7 +160,8 @@ func (m *Model) answer(text string) {
 	}
 	m.step(1)
 	awaitsResult := func(s *side) bool { return s.quiz.Prediction(m.look, s.cursor.N()) != "" }
-	if m.notice == "" && slices.ContainsFunc(m.sides, awaitsResult) {
+	asksAgain := m.prompt != nil // the notice would seem to be about the new question
+	if m.notice == "" && !asksAgain && slices.ContainsFunc(m.sides, awaitsResult) {
 		m.notice = quiz.Format(m.look, "recorded")
 	}
 }

@@ -50,7 +50,7 @@ func TestViewIsNotTruncated(t *testing.T) {
 	}
 }
 
-// checkNotTruncated reports an error for each truncated line of the screen.
+// checkNotTruncated reports an error if a line of the screen is truncated.
 func (d *driver) checkNotTruncated() {
 	d.t.Helper()
 	view := d.View()
@@ -59,7 +59,8 @@ func (d *driver) checkNotTruncated() {
 	}
 	for line := range strings.SplitSeq(uitest.Plain(view), "\n") {
 		if strings.Contains(line, uitest.TruncationMark) {
-			d.t.Errorf("%s vs. %s at %d × %d: %s", d.Model.left.name, d.right.name, d.w, d.h, line)
+			d.t.Errorf("%s vs. %s at %d × %d:\n%s", d.Model.left.name, d.right.name, d.w, d.h, uitest.Plain(view))
+			return
 		}
 	}
 }
