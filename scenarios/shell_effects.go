@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"lockstep/fakezk/zkcore"
 	"lockstep/internal/analysis/fact"
 	"lockstep/internal/i18n"
 	"lockstep/scenarios/internal/expression"
@@ -224,7 +225,7 @@ func (f *shellEffects) addChange(t *trace.Trace, change trace.Change) {
 		switch {
 		case c.New.Mode == trace.NoZnode:
 			f.noteOutcome("effect.deleted", "", c.Key.Path, "")
-		case c.Old.Mode == trace.NoZnode && !alwaysExists(c.Key.Path):
+		case c.Old.Mode == trace.NoZnode && !zkcore.IsSystemPath(c.Key.Path):
 			f.noteOutcome(creationEffects[c.New.Mode], t.Name(c.New.Creator), c.Key.Path, "")
 		case c.Old.Version != c.New.Version:
 			f.noteOutcome("effect.changed", "", c.Key.Path, int(c.New.Version))
@@ -251,14 +252,9 @@ func (f *shellEffects) addChange(t *trace.Trace, change trace.Change) {
 	}
 }
 
-// systemZnodes exist on every server, although a trace has them only once they change.
-var systemZnodes = []string{"/zookeeper", "/zookeeper/config", "/zookeeper/quota"}
-
-func alwaysExists(path string) bool { return path == "/" || slices.Contains(systemZnodes, path) }
-
-// watchEffect returns the message key for a new watch.
+// watchEffect returns the message key for a new watch. A built-in znode exists, although a trace has it only once it changes.
 func watchEffect(w trace.WatchKey) string {
-	if w.Kind == trace.ExistWatch && alwaysExists(w.Path) {
+	if w.Kind == trace.ExistWatch && zkcore.IsSystemPath(w.Path) {
 		return watchEffects[trace.DataWatch]
 	}
 	return watchEffects[w.Kind]

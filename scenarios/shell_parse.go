@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"lockstep/fakezk/zkcore"
 	"lockstep/internal/text/termtext"
 	"lockstep/scenarios/internal/expression"
 	"lockstep/scenarios/internal/zkcli"
@@ -142,7 +143,7 @@ func lastWord(line string) string {
 func (s *Shell) pathsNextTo(partial string) (paths []string) {
 	var known []string
 	if s.run.stepped != nil { // a trace omits the znodes that every server has
-		known = slices.Clone(systemZnodes)
+		known = zkcore.SystemPaths()
 	}
 	for key := range s.Trace().Head().Znodes {
 		known = append(known, key.Path)

@@ -100,7 +100,7 @@ const errReconfigDisabled zk.Error = -123
 
 func (c *Core) prepareDelete(t *Txn, ids []Identity, r *zk.DeleteRequest) zk.Error {
 	slash := strings.LastIndexByte(r.Path, '/')
-	if slash < 0 || strings.IndexByte(r.Path, 0) >= 0 || isSystemPath(r.Path) {
+	if slash < 0 || strings.IndexByte(r.Path, 0) >= 0 || IsSystemPath(r.Path) {
 		return zk.ErrBadArguments
 	}
 	parent := c.lookup(r.Path[:slash])
@@ -201,7 +201,7 @@ func (c *Core) prepareCheck(t *Txn, ids []Identity, r *zk.CheckRequest) zk.Error
 func (c *Core) prepareDeleteContainer(t *Txn, r *wire.UnknownRequest) {
 	path, _, _ := cutString(r.Body)
 	slash := strings.LastIndexByte(path, '/')
-	if slash < 0 || strings.IndexByte(path, 0) >= 0 || isSystemPath(path) {
+	if slash < 0 || strings.IndexByte(path, 0) >= 0 || IsSystemPath(path) {
 		t.fail(zk.ErrBadArguments)
 		return
 	}

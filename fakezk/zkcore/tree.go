@@ -51,7 +51,7 @@ const none int32 = -1
 func newTree(owner *ownerToken, sorted bool) tree {
 	t := tree{owner: owner, sorted: sorted}
 	t.nodes = []znode{{path: "/", hash: hashString("/"), data: []byte{}, acl: openACL, mode: zk.Persistent}}
-	for _, path := range []string{"/zookeeper", "/zookeeper/quota", configPath} {
+	for _, path := range SystemPaths() {
 		t.add(t.find(zk.Parent(path)), znode{path: path, data: []byte{}, acl: openACL, mode: zk.Persistent})
 	}
 	config := &t.nodes[t.find(configPath)]
@@ -61,10 +61,11 @@ func newTree(owner *ownerToken, sorted bool) tree {
 
 const configPath = "/zookeeper/config"
 
-// isSystemPath reports whether path is one of the built-in znodes, which cannot be deleted.
-func isSystemPath(path string) bool {
-	return path == "/" || path == "/zookeeper" || path == "/zookeeper/quota" || path == configPath
-}
+// SystemPaths returns the built-in znodes below the root. A parent precedes its children.
+func SystemPaths() []string { return []string{"/zookeeper", "/zookeeper/quota", configPath} }
+
+// IsSystemPath reports whether path is one of the built-in znodes, which cannot be deleted.
+func IsSystemPath(path string) bool { return path == "/" || slices.Contains(SystemPaths(), path) }
 
 // find returns the position of the znode at path, or none. Like ZooKeeper's DataTree, it treats "" as the root, so that
 // the text before a path's last slash always names the parent.
