@@ -171,7 +171,7 @@ func (c *Chart) Lines(l *look.Look, messages i18n.Messages, w int, log bool) []s
 	for _, r := range c.rows {
 		for i, count := range r.counts {
 			maxCount = max(maxCount, count)
-			digits = max(digits, len(r.label(i, column-gap)))
+			digits = max(digits, look.Width(r.label(l, i, column-gap)))
 		}
 	}
 	var head strings.Builder
@@ -188,7 +188,7 @@ func (c *Chart) Lines(l *look.Look, messages i18n.Messages, w int, log bool) []s
 		}
 		line := l.Fit(leftPad(story.Thousands(r.clients), labelWidth-2), labelWidth)
 		for i, count := range r.counts {
-			cell := c.cell(l, messages, count, r.label(i, column-gap), barFraction(count, maxCount, log), column-gap, digits, r.barRole(i))
+			cell := c.cell(l, messages, count, r.label(l, i, column-gap), barFraction(count, maxCount, log), column-gap, digits, r.barRole(i))
 			line = l.Fit(line, labelWidth+i*column) + cell
 		}
 		for _, cross := range crossovers {
@@ -213,10 +213,11 @@ func (c *Chart) Lines(l *look.Look, messages i18n.Messages, w int, log bool) []s
 }
 
 // label returns a count of the row, followed by its requests if both fit in w cells.
-func (r *row) label(column, w int) string {
+func (r *row) label(l *look.Look, column, w int) string {
 	count := story.Thousands(r.counts[column])
 	requests, ok := r.requests[column]
-	if both := count + " (" + story.Thousands(requests) + ")"; ok && len(both) <= w {
+	both := count + " " + l.Paint(look.Faint, "("+story.Thousands(requests)+")")
+	if ok && look.Width(both) <= w {
 		return both
 	}
 	return count
@@ -235,9 +236,6 @@ func (c *Chart) cell(l *look.Look, messages i18n.Messages, count int, label stri
 		return l.Cut(l.Paint(look.Faint, messages.T("chart.refused")), w)
 	case Incomparable:
 		return l.Cut(l.Paint(look.Faint, messages.T("chart.incomparable")), w)
-	}
-	if count, requests, hasRequests := strings.Cut(label, " "); hasRequests {
-		label = count + " " + l.Paint(look.Faint, requests)
 	}
 	room := w - digits - 1
 	if room < 3 {

@@ -8,6 +8,7 @@ import (
 	"github.com/charmbracelet/x/ansi"
 
 	"lockstep/internal/presentation/look"
+	"lockstep/internal/text/cells"
 	"lockstep/tui/internal/click"
 )
 
@@ -124,4 +125,10 @@ func WithAside(l *look.Look, title string, asides []string, w int) string {
 		}
 	}
 	return title
+}
+
+// MarkCut ends a line of at most w cells with an ellipsis.
+func MarkCut(l *look.Look, line string, w int) string {
+	ellipsis := " " + l.Signs.Ellipsis
+	return cells.Truncate(line, w-look.Width(ellipsis), "") + ellipsis
 }

@@ -11,6 +11,7 @@ import (
 	"lockstep/internal/presentation/keystep"
 	"lockstep/internal/presentation/look"
 	"lockstep/internal/presentation/pane"
+	"lockstep/tui/internal/chrome"
 	"lockstep/tui/internal/topology"
 )
 
@@ -147,7 +148,7 @@ func (m *Model) drawPicture(s *side, at *pane.Moment, w, h int) []string {
 	lines := s.topology.View(at, w, full)
 	cutsCaption := bare < h && h < captionEnd && strings.TrimSpace(ansi.Strip(lines[h])) != ""
 	if cutsCaption {
-		lines[h-1] = m.look.Fit(strings.TrimRight(lines[h-1], " ")+" "+m.look.Signs.Ellipsis, w)
+		lines[h-1] = chrome.MarkCut(m.look, strings.TrimRight(lines[h-1], " "), w)
 	}
 	return lines[:h]
 }

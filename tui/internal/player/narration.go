@@ -64,15 +64,10 @@ func (n narration) allText(w int) []string {
 	return slices.Concat(n.explanationLines(w), n.predictions.feedback(w), n.definition(w), n.invitation(w))
 }
 
-// mainText returns the text of the current step apart from its calls and definition, wrapped to w cells.
-func (n narration) mainText(w int) []string {
-	prose := chrome.ProseWidth(w)
-	return slices.Concat(n.explanationLines(w), n.predictions.feedback(prose), n.invitation(prose))
-}
-
 // requiredText returns the text that does not depend on spare room. It has the required calls, and no definition.
 func (n narration) requiredText(w int) []string {
-	return slices.Concat(n.requiredCalls(w, maxCallRows), n.mainText(w))
+	prose := chrome.ProseWidth(w)
+	return slices.Concat(n.requiredCalls(w, maxCallRows), n.explanationLines(w), n.predictions.feedback(prose), n.invitation(prose))
 }
 
 // explanationLines returns the full explanation of the current step, wrapped to w cells.
@@ -143,15 +138,9 @@ func (n narration) shortenedText(prompts []string, w, h int) []string {
 	lines := slices.Concat(primer, n.why.View(n.moment, w, height-len(primer)), prompts)
 	if 0 < h && h < len(lines) {
 		lines = lines[:h]
-		lines[h-1] = n.markCut(lines[h-1], w)
+		lines[h-1] = chrome.MarkCut(n.look, lines[h-1], w)
 	}
 	return lines[:min(len(lines), h)]
-}
-
-// markCut ends a line of at most w cells with an ellipsis.
-func (n narration) markCut(line string, w int) string {
-	ellipsis := " " + n.look.Signs.Ellipsis
-	return cells.Truncate(line, w-look.Width(ellipsis), "") + ellipsis
 }
 
 // joinParagraphs separates as many of the first paragraphs with blank lines as fit in h lines.

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"reflect"
+	"slices"
 	"strings"
 
 	tea "charm.land/bubbletea/v2"
@@ -239,11 +240,12 @@ func (s *summary) view(from host, w, h int) []string {
 		title = strings.ToUpper(i18n.Text(term))
 	}
 	room := h - 2
-	lines := end.text.lines(inner, false)
+	sections := end.text.sections(inner)
+	lines := slices.Concat(sections...)
 	if len(lines) > room {
 		lines = end.text.lines(inner, true)
-	} else if spaced := end.text.spacedLines(inner); len(spaced) <= min(room, end.usualHeight-2) {
-		lines = spaced
+	} else if spaced := len(lines) + len(sections) - 1; spaced <= min(room, end.usualHeight-2) {
+		lines = joinParagraphs(spaced, sections...)
 	}
 	room = max(0, min(room, len(lines)))
 	s.pageHeight = room

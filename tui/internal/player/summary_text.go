@@ -26,16 +26,17 @@ func (s summaryText) lines(w int, short bool) []string {
 	return wrapParagraphs(s.look, s.paragraphs(short), w)
 }
 
-// spacedLines renders the whole summary with a blank line on each side of the run's figures.
-func (s summaryText) spacedLines(w int) (lines []string) {
-	paragraphs := s.paragraphs(false)
+// sections renders the whole summary, divided where the run's figures start and end.
+func (s summaryText) sections(w int) (sections [][]string) {
+	paragraphs, start := s.paragraphs(false), 0
 	for i, p := range paragraphs {
-		if i > 0 && (p.Role == look.Fresh) != (paragraphs[i-1].Role == look.Fresh) {
-			lines = append(lines, "")
+		isLast := i == len(paragraphs)-1
+		if isLast || (p.Role == look.Fresh) != (paragraphs[i+1].Role == look.Fresh) {
+			sections = append(sections, wrapParagraphs(s.look, paragraphs[start:i+1], w))
+			start = i + 1
 		}
-		lines = append(lines, wrapParagraphs(s.look, paragraphs[i:i+1], w)...)
 	}
-	return lines
+	return sections
 }
 
 // paragraphs returns the text of the summary: the run's outcome and the quiz score.

@@ -85,7 +85,7 @@ func TestStatFitsBelowTheInstructions(t *testing.T) {
 }
 
 func TestInstructionsMakeRoomForHelp(t *testing.T) {
-	d := open(t, "ephemeral").paste("help\n").expect("create [-e]", "crash, restart", "pgdn")
+	d := open(t, "ephemeral").paste("help\n").expect("create [-e]", "delete PATH", "crash, restart", "pgdn")
 	d.press("pgdown").expect("More: help all")
 	if d.paste("ls /\n"); !d.showsInstructions() {
 		t.Errorf("the instructions do not return:\n%s", uitest.Plain(d.View()))
