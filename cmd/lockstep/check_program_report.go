@@ -41,9 +41,9 @@ func (c *checkCommand) reportProgram(cmd *cobra.Command, out *program.CheckResul
 		printProgramFinding(w, f, rerun(f), i == 0)
 		printWhereToLearn(w, f)
 	}
-	if omitted := out.OmittedFaults(); omitted != nil && out.Finding == nil {
+	if out.OmittedFaults() != nil && out.Finding == nil {
 		fmt.Fprintln(w)
-		printCommand(w, programText.T("next.omitted"), omittedFaultsCommand(cmd, omitted, command))
+		printCommand(w, programText.T("next.omitted"), omittedFaultsCommand(cmd, command))
 	}
 	return nil
 }
@@ -112,12 +112,8 @@ func rerunCommand(cmd *cobra.Command, f *program.ConfirmedViolation, command []s
 }
 
 // omittedFaultsCommand returns the command line that repeats a search with the faults that it has left out.
-func omittedFaultsCommand(cmd *cobra.Command, omitted []check.Fault, command []string) string {
-	faults := []string{"--all-faults"}
-	if len(omitted) == 1 {
-		faults = []string{"--" + omitted[0].String(), "1"}
-	}
-	return programCheckCommand(cmd, faults, slices.Concat(replayFlags, searchFlags), command)
+func omittedFaultsCommand(cmd *cobra.Command, command []string) string {
+	return programCheckCommand(cmd, []string{"--all-faults"}, slices.Concat(replayFlags, searchFlags), command)
 }
 
 // programCheckCommand returns the command line that checks a program with new flags, and with those of the kept flags that the

@@ -83,7 +83,13 @@ func (r *run) isBackground(c *client, m trace.Msg) bool {
 		return false
 	}
 	// A call may send the same request as the task, but only if it is not blocked.
-	return c.isPassive() || c.awaitsReply() || r.waitsWithoutWatch(c, m)
+	isBlocked := c.isPassive() && !r.hasJustWatchedOwnClaim(c)
+	return isBlocked || c.awaitsReply() || r.waitsWithoutWatch(c, m)
+}
+
+// hasJustWatchedOwnClaim reports whether the acquire of c has set the watch that guards a hold, and so goes on without waiting.
+func (r *run) hasJustWatchedOwnClaim(c *client) bool {
+	return r.seen.IsClaimOf(c.WaitsOn, c.Client) && time.Since(c.background.promptedAt) <= shortestWait
 }
 
 // waitsWithoutWatch reports whether the call of c seems to have been blocked when m arrived, although its lock uses watches
@@ -158,7 +164,7 @@ func (r *run) serveBackground() {
 	now := r.host.now()
 	for _, c := range r.clients {
 		isDue := len(c.background.requests) > 0 && now >= c.background.due
-		if !isDue || c.Crashed || c.awaitsReply() || c.held(trace.Notice) > 0 {
+		if !isDue || c.Crashed || c.IsCut || c.awaitsReply() || c.held(trace.Notice) > 0 {
 			continue
 		}
 		c.background.due = now + 1

@@ -112,6 +112,7 @@ func TestBackgroundRequests(t *testing.T) {
 	} {
 		r := &run{checker: &checker{}}
 		r.layout.Layout = judge.Layout{Lock: "/l", Claims: map[string]bool{"/l/": true}}
+		r.seen = judge.NewState(r.layout.Layout, judge.Knowledge{})
 		repeater := &client{Client: &c.repeater}
 		for range judge.MinRepeats {
 			r.divertBackground(repeater, request{msg: c.msg})

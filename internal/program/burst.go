@@ -40,7 +40,7 @@ func isBurstOver(losses, planned int, elapsed ticks, realTime time.Duration) boo
 func (r *run) burst(c *client, planned int) (losses int) {
 	r.observe(c, judge.Event{Kind: judge.Burst})
 	r.say(english.T("run.burst", "who", c.name))
-	r.hasBurst = true
+	r.mayBackOff = true
 	// The client makes no further acquire, so a znode that it leaves behind matters only to the others.
 	c.rounds = 0
 	c.spareRounds = 0

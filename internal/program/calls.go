@@ -44,6 +44,7 @@ func (r *run) startCall(c *client, a action) {
 	c.callStep = len(r.steps) - 1
 	c.callTime = time.Now()
 	c.sent = map[trace.Op]int{}
+	clear(c.polls)
 	r.observe(c, judge.Event{Kind: eventKinds[a], Recovered: c.recovered(), IsRetry: isRetry})
 	r.showPhase(c, "")
 	c.process.call(c.id, call)
@@ -88,7 +89,13 @@ func (r *run) handleAnswer(c *client, a answer) {
 	}
 	r.observeWait(c)
 	r.noteLibraryError(c, a)
-	r.observe(c, judge.Event{Kind: kind, Text: a.text, Took: time.Since(c.callTime), Silence: time.Since(c.activeTime)})
+	e := judge.Event{Kind: kind, Text: a.text, Took: time.Since(c.callTime), Silence: time.Since(c.activeTime), Queued: len(c.requests) > 0}
+	if call == trace.NotStarted && kind == judge.Failed && e.Queued {
+		r.abandon(msg.T("abandoned.slow-open"))
+		return
+	}
+	wasCutShort := c.WasCutShort(e)
+	r.observe(c, e)
 	switch {
 	case kind == judge.Unsupported:
 		r.noTimeouts.Store(true)
@@ -104,6 +111,10 @@ func (r *run) handleAnswer(c *client, a answer) {
 		r.showPhase(c, english.T("run.timeout"))
 	default:
 		r.showPhase(c, "")
+	}
+	if wasCutShort && !r.over() && !c.Crashed {
+		r.say(english.T("run.cut-short", "who", c.name))
+		r.inject(c, crash)
 	}
 }
 
@@ -145,18 +156,30 @@ func (r *run) mayRetry(c *client) bool {
 	return !r.seen.HasClaim(c.Client) // the retry could remove a leftover znode, but a service may never make one
 }
 
-// ask returns a holder's answer to the call "holds". If that does not come at once, the call may need the server, so ask
-// serves the client's requests.
+// ask returns a holder's answer to the call "holds". The call of a client that is cut off may remain in progress.
 func (r *run) ask(c *client) judge.Belief {
-	c.asked = true
-	c.belief = answer{result: "unsupported"}
-	c.process.call(c.id, "holds")
+	if !c.asked {
+		c.asked = true
+		c.belief = answer{result: "unsupported"}
+		c.process.call(c.id, "holds")
+	}
+	return r.awaitBelief(c)
+}
+
+// awaitBelief waits for the answer to "holds". If that does not come at once, the call may need the server, so it serves the
+// client's requests.
+func (r *run) awaitBelief(c *client) judge.Belief {
+	limit := r.Patience
+	if c.IsCut {
+		limit = c.grantedTimeout()
+	}
 	start := r.host.now()
 	mayHelpAnswer := func(st step) bool { return st.client == c.Index && r.host.now() > start+1 }
-	callEnded := func() bool { return !c.asked || c.Crashed || r.host.now()-start > toTicks(r.Patience) }
+	callEnded := func() bool { return !c.asked || c.Crashed || r.host.now()-start > toTicks(limit) }
 	r.serveUntil(mayHelpAnswer, callEnded, nil)
 	switch {
 	case r.over() || c.Crashed:
+	case c.asked && c.IsCut: // it waits for the servers, and so does not claim the lock
 	case c.asked && r.alone:
 		c.process.abort("holds did not return within %v, although the only client held the lock", r.Patience)
 	case c.asked:
@@ -191,6 +214,10 @@ func (r *run) survey(subject *client, waited time.Duration) []judge.Belief {
 // when the holder no longer thinks that it holds the lock, or has had enough time. An early no is not final, because a
 // client may step down while it is disconnected, and resume on its next connection.
 func (r *run) awaitStepDown(c *client) {
+	if c.IsCut {
+		r.awaitStepDownInPartition(c)
+		return
+	}
 	isRival := func(o *client) bool {
 		holdsOrWaits := o.Holds() || o.In(trace.Acquiring)
 		return o != c && holdsOrWaits

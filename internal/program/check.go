@@ -138,7 +138,7 @@ func (ch *checker) check(ctx context.Context) (err error) {
 	}
 	defer hosts.stop()
 	ch.startupTime = time.Since(start)
-	if err := ch.learnLayout(ch.soloRunnerIn(ctx, hosts.host)); err != nil {
+	if _, err := ch.learnLayout(ch.soloRunnerIn(ctx, hosts.host)); err != nil {
 		return err
 	}
 	ch.learnedAlone = ch.copyLearned()

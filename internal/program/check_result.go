@@ -221,6 +221,9 @@ func (out *CheckResult) bounds() string {
 	if out.layout.hasContainers {
 		parts = append(parts, msg.T("bounds.sweep"))
 	}
+	if out.layout.sendsInOpen && o.Clients > 1 {
+		parts = append(parts, msg.T("bounds.together"))
+	}
 	if o.Again > 0 {
 		parts = append(parts, checkText.N("bounds.again", o.Again))
 	} else if !out.layout.singleUse {

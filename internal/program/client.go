@@ -9,7 +9,6 @@ import (
 
 	"lockstep/internal/program/judge"
 	"lockstep/internal/zookeeper/wire"
-	"lockstep/internal/zookeeper/zkserver"
 	"lockstep/internal/zookeeper/zktrace"
 	"lockstep/trace"
 )
@@ -32,6 +31,10 @@ type client struct {
 	awaitsExpiry    bool // its delivered messages are kept back, to be sent together with the end of its connection
 	background      background
 	usesGoZooKeeper bool
+	startsTogether  bool // the requests of its open are steps of the schedule
+
+	awaitsPartition bool          // it is granted a timeout that a partition can outlast
+	usualTimeout    time.Duration // that a server with the default settings would grant it
 
 	usedSessions []int64 // in the order of their first requests
 	lastSession  int64   // of its latest request
@@ -44,20 +47,11 @@ type client struct {
 	asked    bool             // the call "holds" is in progress
 	belief   answer           // to that call
 	repeats  int              // steps since the run last made progress
+	polls    map[string]int   // how often each request was served since another client last changed a znode
 	printed  int              // lines of output in the trace
 
 	activeAt   ticks // when it last sent or received something
 	activeTime time.Time
-}
-
-// A link is a connection of a client.
-type link struct {
-	*zkserver.ManualConn
-	nc net.Conn
-
-	unsent    []byte // see client.awaitsExpiry
-	isShut    bool   // nc is closed in both directions
-	endsInGap bool   // an expiry between two requests is ending it
 }
 
 type request struct {
@@ -77,7 +71,7 @@ func (c *client) hasAllSessions() bool { return c.connected() && c.unreplaced ==
 
 // recovered reports whether the client's connections work, as far as Lockstep can tell.
 func (c *client) recovered() bool {
-	return c.hasAllSessions() && !c.reconnecting && len(c.requests) == 0
+	return c.hasAllSessions() && !c.reconnecting && !c.IsCut && len(c.requests) == 0
 }
 
 // usesOldConnection reports whether the client has used the lock without ever connecting, as happens if the program
@@ -119,11 +113,16 @@ func (r *run) readConn(c *client, nc net.Conn) {
 	}
 	from := connectionOf(c, nc)
 	r.post(from, func() {
-		if c == nil {
+		if c == nil && !r.downtime.isOn {
 			c = r.identify(hello.Session)
 		}
-		if c != nil {
+		switch {
+		case r.downtime.isOn, c != nil && c.IsCut:
+			c = nil
+			nc.Close()
+		case c != nil:
 			l.ManualConn = r.server.Connect(c.node, nc)
+			l.timeout = r.grantTimeout(c, time.Duration(hello.Timeout)*time.Millisecond)
 			c.links = append(c.links, l)
 			c.usesGoZooKeeper = hello.NoReadOnly // the other libraries have sent that flag since ZooKeeper 3.4
 			r.receive(c, request{link: l, frame: frame, msg: zktrace.Open(hello)})
@@ -137,26 +136,6 @@ func (r *run) readConn(c *client, nc net.Conn) {
 		if hungUp || closesAfterRun {
 			return
 		}
-	}
-}
-
-// readRequest returns the link's next request, or a hangup without a frame. It answers pings itself, so that a library
-// keeps its connection while the scheduler holds its requests.
-func (l *link) readRequest(in *bufio.Reader) request {
-	for {
-		frame, err := wire.ReadFrame(in, wire.MaxFrame)
-		if err != nil {
-			return request{link: l, msg: trace.Msg{Class: trace.Hangup}}
-		}
-		xid, decoded, err := wire.DecodeRequest(frame)
-		if err != nil {
-			return request{link: l, frame: frame, msg: trace.Msg{Class: trace.Request, Op: trace.Other}}
-		}
-		if m := zktrace.Request(decoded); m.Class != trace.Ping {
-			return request{link: l, frame: frame, msg: m}
-		}
-		pong := wire.AppendReply(nil, wire.Header{Xid: xid}, nil)
-		l.nc.Write(wire.AppendFrame(nil, pong)) // the next read reports any failure
 	}
 }
 
@@ -201,6 +180,12 @@ func (r *run) receive(c *client, q request) {
 	if r.divertBackground(c, q) {
 		return
 	}
+	if c.awaitsPartition && q.msg.Class == trace.Hangup {
+		r.abandon(msg.T("abandoned.short-timeout"))
+	}
+	if c.reconnecting && r.endsOutage(q.msg) {
+		r.noteProgress() // its time to clean up counts from now
+	}
 	q.preceding = c.background.take()
 	r.noteReconnection(c, q.msg)
 	r.observeWait(c)
@@ -232,16 +217,24 @@ func (r *run) mayBeAsleep(c *client) bool {
 	return c.Busy() || cleansUp
 }
 
-// serveRoutine processes the requests whose order is not worth exploring: those of open, and a library's own traffic.
+// serveRoutine processes the requests whose order is not worth exploring: a library's own traffic, and those of a client that
+// opens alone.
 func (r *run) serveRoutine(c *client) {
-	for len(c.requests) > 0 {
-		if !isRoutine(c.next()) && c.Phase != trace.NotStarted {
+	for len(c.requests) > 0 && !c.IsCut {
+		switch m := c.next(); {
+		case isRoutine(m), r.endsOutage(m):
+		case c.opensAlone():
+			r.sendsInOpen = true
+		default:
 			return
 		}
 		r.process(c, 0)
 		r.flush(c)
 	}
 }
+
+// opensAlone reports whether the client is in a call open during which the schedule takes no step.
+func (c *client) opensAlone() bool { return c.Phase == trace.NotStarted && !c.startsTogether }
 
 // isRoutine reports whether a message is a library's own traffic.
 func isRoutine(m trace.Msg) bool {
@@ -255,6 +248,7 @@ func (r *run) flush(c *client) {
 	if c.held(trace.Notice) > 0 {
 		r.observe(c, judge.Event{Kind: judge.Notified, Silence: time.Since(c.activeTime)})
 		c.background.notePrompt()
+		clear(c.polls)
 		defer r.stopWaiting(c)
 	}
 	if !r.tasks.has(c.background.lastServed) {
@@ -267,8 +261,12 @@ func (r *run) flush(c *client) {
 // send delivers a client's held messages in one write, and closes the connections that the server has ended.
 func (r *run) send(c *client) {
 	for _, l := range c.links {
+		if c.IsCut {
+			break
+		}
 		l.unsent = append(l.unsent, l.Deliver()...)
 		if len(l.unsent) > 0 && !c.awaitsExpiry {
+			l.greet()
 			if l.endsInGap && l.Closed() {
 				sendWithClose(l.nc)
 			}
@@ -284,17 +282,6 @@ func (r *run) send(c *client) {
 		}
 	}
 	c.dropClosedRequests()
-}
-
-// close ends the connection. After an expiry between two requests, it keeps reading until the client hangs up, to see
-// whether the next request still comes this way.
-func (l *link) close() {
-	l.isShut = !l.endsInGap
-	if tcp, ok := l.nc.(*net.TCPConn); ok && l.endsInGap {
-		tcp.CloseWrite()
-	} else {
-		l.nc.Close()
-	}
 }
 
 // dropClosedRequests forgets the requests of the connections that have ended. The background requests before them keep their

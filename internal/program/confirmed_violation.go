@@ -35,12 +35,12 @@ type confirmation struct {
 // newFinding words the violation of a confirmation.
 func newFinding(r *confirmation, v *judge.Violation) *ConfirmedViolation {
 	f := &ConfirmedViolation{Schedule: r.schedule, Replays: r.replays, Reproduced: r.reproduced, violation: v, explanation: explain(v)}
-	found := checkText.English().T("run.found", "violation", propertyMessages(v.Property).English().T("violation."+string(v.Property)))
+	found := checkText.English().T("run.found", "violation", englishProperty(v))
 	f.Steps = conclude(r.trace, found)
 	f.Source = r.locations.source(f.Steps)
 	ending := slices.Clone(f.explanation)
 	for _, st := range f.Source.Stacks {
-		if st.Kind != "thread" && st.Kind != "cause" {
+		if isLastPosition := st.Kind == "blocked" || st.Kind == "error" || st.Kind == "exit"; isLastPosition {
 			ending = append(ending, english.T("run.position", "who", st.Client, "position", displayLine(st.Frames[0].String())))
 		}
 	}
@@ -61,7 +61,15 @@ func conclude(t *trace.Trace, sentences ...string) *trace.Trace {
 }
 
 // Property describes the violation without its cause, which is uncertain until the schedule has been shrunk.
-func (cv *ConfirmedViolation) Property() string { return describeProperty(cv.violation.Property) }
+func (cv *ConfirmedViolation) Property() string { return i18n.Text(englishProperty(cv.violation)) }
+
+// englishProperty describes the property that a violation breaks.
+func englishProperty(v *judge.Violation) string {
+	if failed, _ := findReason(v, judge.CallFailed); v.Property == judge.NoErrors && failed.Phase == trace.NotStarted {
+		return english.T("violation.open")
+	}
+	return propertyMessages(v.Property).English().T("violation." + string(v.Property))
+}
 
 // Explanation returns sentences that explain how the counterexample ends.
 func (cv *ConfirmedViolation) Explanation() (sentences []string) {

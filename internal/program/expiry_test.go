@@ -47,6 +47,9 @@ func TestExpiryBetweenAnyTwoRequests(t *testing.T) {
 	}
 }
 
+// onlyExpiry spares the ticket lock an outage, in which CreateProtectedEphemeralSequential leaves its znode behind.
+var onlyExpiry = &faultbudget.Budget{faultbudget.Expiry: 1}
+
 // TestUnseenMissOfGap checks a lock whose library fails the request after the gap without sending it, the first time.
 func TestUnseenMissOfGap(t *testing.T) {
 	tier.Slow(t)
@@ -58,6 +61,7 @@ func TestUnseenMissOfGap(t *testing.T) {
 			marker := filepath.Join(t.TempDir(), "missed")
 			o := options(program, "later", marker)
 			o.Isolate, o.Runs = isolate, 2*shortSearch
+			o.Budget = onlyExpiry
 			if got := symptomsOf(mustCheck(t, o)); !slices.Equal(got, []judge.Symptom{judge.ExpiredWaiter}) {
 				t.Errorf("found %q", got)
 			}
@@ -179,7 +183,7 @@ func TestTooFewAddresses(t *testing.T) {
 	t.Run("every gap is missed", func(t *testing.T) {
 		t.Parallel()
 		o := options(buildTicket(t), "later+one-address")
-		o.Runs = defaultRuns
+		o.Budget, o.Runs = onlyExpiry, 2*shortSearch
 		out := mustCheck(t, o)
 		if err := out.Err(); err == nil || !strings.Contains(err.Error(), "address, address, address") {
 			t.Errorf("got the error %v, want the edit", err)

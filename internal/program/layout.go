@@ -11,13 +11,12 @@ import (
 	"lockstep/zk"
 )
 
-// maxParents limits the znodes that Lockstep creates for a lock, because each one costs another run in a new process.
-const maxParents = 4
-
 // A layout describes the znodes of a lock. It is learned from a client that runs alone.
 type layout struct {
 	judge.Layout
 	parents []string // znodes that the lock needs but does not create
+
+	likelyParent string // a znode that the lock has been told to use, or ""
 
 	// hasDoubtfulClaim is set if some claim did not last from acquire to release. It may be that of an inner lock, or a
 	// background task may have run during a call by chance.
@@ -27,12 +26,14 @@ type layout struct {
 	linksInOpen   int  // connections that a client makes without waiting for acquire; learned only for a shared port
 	deniesHolding bool // the client answered "no" to holds
 	hasContainers bool
-	sessions      int // that one client has at a time
+	sendsInOpen   bool // so that the order of two opens can matter
+	sessions      int  // that one client has at a time
 }
 
 // noteFeatures records what a run shows about the lock that calls for schedules of its own.
 func (l *layout) noteFeatures(r *run) {
 	l.hasContainers = l.hasContainers || r.hasContainers()
+	l.sendsInOpen = l.sendsInOpen || r.sendsInOpen
 	l.sessions = max(l.sessions, r.mostSessions)
 }
 
@@ -47,45 +48,38 @@ func soloStrategy(rounds int) *strategy {
 	return s
 }
 
-// learnLayout runs one client alone. It returns an error if the program cannot be checked at all, and leaves any bug in
-// the lock to the search.
-func (ch *checker) learnLayout(runAlone soloRunner) error {
+// learnLayout runs one client alone, and returns the run that has shown the layout, or nil if none could start. It returns an error
+// if the program cannot be checked at all, and leaves any bug in the lock to the search.
+func (ch *checker) learnLayout(runAlone soloRunner) (*run, error) {
 	p := ch.confirmPace()
 	p.alone = true
 	p.showOutput = false
 	p.mayPoll = false // without contention, there is no reason to sleep
 	p.firstCall = taskStartTime
-	for retry := false; ; retry = true {
-		r, err := runAlone(p, soloStrategy(1), retry)
-		if err != nil {
-			return err
-		}
-		if r.exit != nil { // a program that cannot serve one client would exit on any schedule
-			return r.exit
-		}
-		ch.layout.noteFeatures(r)
-		c := r.clients[0]
-		v := r.verdict.Violation
-		missing := ch.layout.learn(r.server.Trace(), ch.tasks.deletes, v != nil)
-		switch {
-		case len(c.links) == 0:
-			return ch.unconnectedError(c, v)
-		case ch.layout.canAddParent(missing):
-			ch.layout.parents = append(ch.layout.parents, missing)
-		case len(r.steps) == 1 && v != nil:
-			return c.process.errorf("the program could not open a client: %s", explain(v)[0])
-		case v == nil:
-			return ch.refineLayout(runAlone, p, c)
-		default:
-			return nil
-		}
+	r, err := ch.runWithParents(runAlone, p)
+	if err != nil {
+		return nil, err
 	}
+	ch.layout.noteFeatures(r)
+	ch.layout.learn(r.server.Trace(), ch.tasks.deletes)
+	c, v := r.clients[0], r.verdict.Violation
+	switch {
+	case r.exit != nil: // a program that cannot serve one client would exit on any schedule
+		return r, r.exit
+	case len(c.links) == 0:
+		return r, ch.unconnectedError(c, v)
+	case v == nil:
+		return r, ch.refineLayout(runAlone, p, c)
+	case len(r.steps) == 1:
+		return r, c.process.errorf("the program could not open a client: %s", explain(v)[0])
+	}
+	return r, nil
 }
 
 // refineLayout settles the questions that the successful run of c has left open, with one more run for each.
 func (ch *checker) refineLayout(runAlone soloRunner, p pace, c *client) error {
 	releaseClosesSession := slices.ContainsFunc(c.links, (*link).Closed)
-	if ch.layout.hasDoubtfulClaim {
+	if ch.layout.hasDoubtfulClaim || ch.layout.mayHaveUniqueNames() {
 		if err := ch.confirmClaims(runAlone, p); err != nil {
 			return err
 		}
@@ -103,6 +97,7 @@ func (ch *checker) refineLayout(runAlone soloRunner, p pace, c *client) error {
 }
 
 // confirmClaims runs a client alone once more, with its calls at other times, and keeps the doubtful claims that recur.
+// It also finds out whether each acquire gives its znode another name.
 func (ch *checker) confirmClaims(runAlone soloRunner, p pace) error {
 	p.firstCall = lateTaskStartTime
 	r, err := runAlone(p, soloStrategy(1), true)
@@ -111,13 +106,21 @@ func (ch *checker) confirmClaims(runAlone soloRunner, p pace) error {
 	}
 	earlier := ch.layout.Claims
 	mayBeTask := func(path string) bool { return ch.tasks.deletes(path) || !earlier[judge.ClaimKey(path)] }
-	ch.layout.learn(r.server.Trace(), mayBeTask, false)
+	ch.layout.learn(r.server.Trace(), mayBeTask)
+	if lock := ch.layout.Lock; ch.layout.Claims[lock] && !earlier[lock] { // its name has changed
+		delete(ch.layout.Claims, lock)
+		ch.layout.Lock = zk.Parent(lock)
+		ch.layout.Claims[ch.layout.Lock+"/"] = true
+		ch.layout.HasUniqueNames = true
+	}
 	return nil
 }
 
-// canAddParent reports whether creating a missing znode in advance is still worth a try.
-func (l *layout) canAddParent(missing string) bool {
-	return missing != "" && !slices.Contains(l.parents, missing) && len(l.parents) < maxParents
+// mayHaveUniqueNames reports whether the lock's znode is not sequential, and its name looks as if it had a random part.
+func (l *layout) mayHaveUniqueNames() bool {
+	const longName = 16 // a random text of that length may lack digits
+	name := zk.Base(l.Lock)
+	return l.Claims[l.Lock] && (judge.PathPattern(name) != name || len(name) >= longName)
 }
 
 // soloRunnerIn returns a runner whose first run takes place in first.
@@ -134,23 +137,15 @@ func (ch *checker) soloRunnerIn(ctx context.Context, first *host) soloRunner {
 	}
 }
 
-// learn sets the lock and the claims from the trace of a single client. It returns a znode that the client needed but
-// never created, or "".
-func (l *layout) learn(t *trace.Trace, mayBeTask func(path string) bool, failed bool) (missing string) {
-	var needed, created []string
+// learn sets the lock and the claims from the trace of a single client.
+func (l *layout) learn(t *trace.Trace, mayBeTask func(path string) bool) {
+	var created []string
 	existed := map[string]bool{"/": true}
 	isParent := map[string]bool{}
 	lifetimes := lifetimesIn(t)
 	parentsFirst := func(a, b trace.ZnodeKey) int { return len(a.Path) - len(b.Path) }
 	cursor := t.Cursor()
-	for e, ok := cursor.Next(); ok; e, ok = cursor.Next() {
-		if m := e.Msg; e.Kind == trace.Send && m.Class == trace.Request && zk.ValidPath(m.Path+"x") {
-			if m.Op == trace.Create {
-				needed = append(needed, zk.Parent(m.Path+"x"))
-			} else if failed && m.Op == trace.GetChildren {
-				needed = append(needed, m.Path)
-			}
-		}
+	for _, ok := cursor.Next(); ok; _, ok = cursor.Next() {
 		for _, key := range slices.SortedFunc(maps.Keys(cursor.State().Znodes), parentsFirst) {
 			if !existed[key.Path] && cursor.State().Znodes[key].Creator != trace.NoNode {
 				created = append(created, key.Path)
@@ -178,10 +173,6 @@ func (l *layout) learn(t *trace.Trace, mayBeTask func(path string) bool, failed 
 			}
 		}
 	}
-	if i := slices.IndexFunc(needed, func(path string) bool { return !existed[path] }); i >= 0 {
-		return needed[i]
-	}
-	return ""
 }
 
 // A lifetime tells when a znode of a client that runs alone has existed.

@@ -47,7 +47,7 @@ func TestLayoutOmitsZnodesOfTasks(t *testing.T) {
 		{"an empty release", "acquire +/lock1 hold +/test -/test release idle", nil},
 	} {
 		var l layout
-		l.learn(loneTrace(c.script), tasks.deletes, false)
+		l.learn(loneTrace(c.script), tasks.deletes)
 		if claims := slices.Sorted(maps.Keys(l.Claims)); l.Lock != "/lock1" || !slices.Equal(claims, c.claims) {
 			t.Errorf("%s: got the lock %s with the claims %q, want /lock1 with %q", c.name, l.Lock, claims, c.claims)
 		}

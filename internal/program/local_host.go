@@ -27,15 +27,14 @@ type localHost struct {
 	waitIdle  func() // nil in real time; see [VirtualTime]
 }
 
-// newLocalHost returns a host with a process for each of n clients, whose sessions seem to have the given timeout.
-func newLocalHost(ctx context.Context, l *localHost, open Opener, n int, timeout time.Duration, fail func(error)) *host {
+// newLocalHost returns a host with a process for each of n clients.
+func newLocalHost(ctx context.Context, l *localHost, open Opener, n int, fail func(error)) *host {
 	h := &host{local: l}
 	l.start = time.Now()
 	running, cancel := context.WithCancel(context.WithoutCancel(ctx))
 	h.cancel = cancel
 	for i := range n {
 		p := newLocalProcess(ctx, h, clientName(i), open, fail)
-		p.port.timeout = timeout
 		l.processes = append(l.processes, p)
 		h.processes = append(h.processes, p)
 	}

@@ -1,7 +1,6 @@
 package program
 
 import (
-	"encoding/binary"
 	"errors"
 	"io"
 	"net"
@@ -9,6 +8,7 @@ import (
 	"runtime"
 	"slices"
 	"sync"
+	"sync/atomic"
 	"time"
 )
 
@@ -17,11 +17,10 @@ import (
 // A localPort takes the in-memory connections of one client.
 type localPort struct {
 	port
-	timeout time.Duration // the session timeout that the client is told, or 0 for that of the server
+	refuses atomic.Bool // the client is offline
 
 	mu       sync.Mutex // is never held while a goroutine blocks, because that would stop virtual time
 	ends     []*clientEnd
-	isCut    bool // nothing that the client sends arrives
 	isClosed bool
 }
 
@@ -33,7 +32,7 @@ func (p *localPort) dial() (net.Conn, error) {
 	switch {
 	case p.isClosed:
 		runtime.Goexit()
-	case p.isCut:
+	case p.refuses.Load():
 		return nil, os.ErrDeadlineExceeded
 	}
 	near, far := net.Pipe()
@@ -41,15 +40,6 @@ func (p *localPort) dial() (net.Conn, error) {
 	p.ends = append(p.ends, client)
 	go (*p.handler.Load())(&serverEnd{Conn: far, client: client, number: len(p.ends)})
 	return client, nil
-}
-
-// cut starts or ends a partition. As with TCP, what the client has sent meanwhile arrives afterwards.
-func (p *localPort) cut(isCut bool) {
-	for _, end := range p.update(func() { p.isCut = isCut }) {
-		if !isCut {
-			go end.Write(nil) // the run cannot take the backlog while it waits here
-		}
-	}
 }
 
 // shut ends the connections for good.
@@ -72,8 +62,7 @@ type clientEnd struct {
 	net.Conn
 	port *localPort
 
-	backlog  []byte // written during a partition
-	isClosed bool   // by the client
+	isClosed bool // by the client
 
 	// See [run.stopWriters].
 	failsWrites, hasFailedWrite bool
@@ -83,9 +72,9 @@ var errBrokenPipe = &net.OpError{Op: "write", Net: "tcp", Err: errors.New("broke
 
 // Write succeeds after the server has closed the connection, as it does with TCP. Only a read reveals the close.
 func (e *clientEnd) Write(data []byte) (int, error) {
-	sent, err := e.admit(data)
-	if len(sent) > 0 {
-		_, err = e.Conn.Write(sent)
+	err := e.writeError()
+	if err == nil {
+		_, err = e.Conn.Write(data)
 	}
 	if err != nil && !errors.Is(err, io.ErrClosedPipe) {
 		return 0, err
@@ -93,24 +82,18 @@ func (e *clientEnd) Write(data []byte) (int, error) {
 	return len(data), nil
 }
 
-// admit returns the bytes that a write of data sends now.
-func (e *clientEnd) admit(data []byte) ([]byte, error) {
+// writeError returns the error with which a write fails at once, or nil.
+func (e *clientEnd) writeError() error {
 	e.port.mu.Lock()
 	defer e.port.mu.Unlock()
 	switch {
 	case e.isClosed:
-		return nil, &net.OpError{Op: "write", Net: "tcp", Err: net.ErrClosed}
+		return &net.OpError{Op: "write", Net: "tcp", Err: net.ErrClosed}
 	case e.failsWrites:
 		e.hasFailedWrite = true
-		return nil, errBrokenPipe
+		return errBrokenPipe
 	}
-	e.backlog = append(e.backlog, data...)
-	if e.port.isCut {
-		return nil, nil
-	}
-	sent := e.backlog
-	e.backlog = nil
-	return sent, nil
+	return nil
 }
 
 // Close leaves the connection readable after a failed write, so that the client still gets the server's last message.
@@ -129,21 +112,6 @@ type serverEnd struct {
 	net.Conn
 	client *clientEnd
 	number int // among the client's connections
-
-	greeting sync.Once
-}
-
-// Write puts the port's session timeout in the first frame, which answers the request for a session.
-func (e *serverEnd) Write(data []byte) (int, error) {
-	const timeoutOffset = 8 // after the frame's length and the protocol's version
-	e.greeting.Do(func() {
-		field := data[timeoutOffset:]
-		isGranted := binary.BigEndian.Uint32(field) != 0
-		if timeout := e.client.port.timeout; isGranted && timeout > 0 {
-			binary.BigEndian.PutUint32(field, uint32(timeout.Milliseconds()))
-		}
-	})
-	return e.Conn.Write(data)
 }
 
 // stopWriters prepares the expiry of a local client's session between two requests; see step.session.
@@ -161,7 +129,7 @@ func (r *run) stopWriters(c *client, session int) {
 	for _, l := range links {
 		end := l.nc.(*serverEnd).client
 		end.port.update(func() { end.failsWrites = true })
-		deadline := time.Now().Add(end.port.timeout) // a heartbeat is due after a third of that
+		deadline := time.Now().Add(l.timeout) // a heartbeat is due after a third of that
 		r.wait(func() (hasFailed bool) {
 			end.port.update(func() { hasFailed = end.hasFailedWrite })
 			return hasFailed || !time.Now().Before(deadline)

@@ -5,6 +5,8 @@ import (
 	"errors"
 	"fmt"
 	"net"
+	"reflect"
+	"runtime"
 	"runtime/debug"
 	"runtime/pprof"
 	"slices"
@@ -35,6 +37,7 @@ type Lock struct {
 	HasTimeout bool // Acquire should give up when its context ends
 
 	Holds func() bool // may be nil
+	Value any         // whose method Holds that calls, so that a failure can name its line
 
 	// Close, which may be nil, is called when the run has ended. isIdle is false if the client holds the lock or is in a call,
 	// as a crashed one may be.
@@ -177,6 +180,19 @@ func (p *localProcess) subscribe(_ string, onAnswer func(answer), _ func(string)
 func (p *localProcess) offersHolds() (offers bool) {
 	p.locked(func() { offers = p.lock != nil && p.lock.Holds != nil })
 	return offers
+}
+
+// holdsFrames returns the position of the lock's method Holds, or nil if an embedded field hides it.
+func (p *localProcess) holdsFrames() []Frame {
+	var value any
+	p.locked(func() { value = p.lock.Value })
+	method, _ := reflect.TypeOf(value).MethodByName("Holds") // the lock has answered that call
+	f := runtime.FuncForPC(method.Func.Pointer())
+	file, line := f.FileLine(f.Entry())
+	if !strings.HasSuffix(file, ".go") {
+		return nil
+	}
+	return []Frame{{Function: f.Name(), File: file, Line: line}}
 }
 
 // callRunners lists the functions that make the calls of a lock: directly, and on the main task of a lock.Env.

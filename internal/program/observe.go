@@ -59,6 +59,7 @@ func (r *run) serve(c *client, drop fault.Kind) {
 		c.sent[at.op] = at.nth
 	}
 	r.stopWaiting(c)
+	c.polls[r.stepKey(step{client: c.Index, action: serve})]++
 	r.process(c, drop)
 	if c.repeats > 0 && !slices.Equal(claims, r.seen.Claims()) {
 		r.stall.churn = true
@@ -73,7 +74,8 @@ func (r *run) serve(c *client, drop fault.Kind) {
 			woken = append(woken, o.Index)
 		}
 	}
-	r.observe(c, judge.Event{Kind: judge.Served, Msg: m, Repeats: c.repeats, Woken: woken, MayBeTask: r.tasks.has(m)})
+	position := r.locations.lastPosition(c)
+	r.observe(c, judge.Event{Kind: judge.Served, Msg: m, Repeats: c.repeats, Woken: woken, MayBeTask: r.tasks.has(m), Text: position})
 	if m.Watch && c.Phase == trace.Acquiring {
 		r.usesWatches.Store(true)
 	}
@@ -81,7 +83,7 @@ func (r *run) serve(c *client, drop fault.Kind) {
 
 // observeZnodes records the changes to the tree since its last call, which c has caused.
 func (r *run) observeZnodes(c *client) {
-	old := r.znodes
+	old, recorded := r.znodes, len(r.record.Events)
 	r.znodes = map[string]trace.Znode{}
 	for key, z := range r.state().Znodes {
 		r.znodes[key.Path] = z
@@ -97,7 +99,14 @@ func (r *run) observeZnodes(c *client) {
 	for _, path := range slices.Sorted(maps.Keys(r.znodes)) {
 		if _, existed := old[path]; !existed {
 			z := r.znodes[path]
-			r.add(judge.Event{Kind: judge.Created, Client: r.clientAt(z.Creator), Path: path, Mode: z.Mode, MayBeTask: r.tasks.deletes(path)})
+			e := judge.Event{Kind: judge.Created, Client: r.clientAt(z.Creator), Path: path, Mode: z.Mode, MayBeTask: r.tasks.deletes(path)}
+			e.Text = r.locations.lastPosition(c)
+			r.add(e)
+		}
+	}
+	for _, o := range r.clients {
+		if hasChanged := len(r.record.Events) > recorded; hasChanged && o != c {
+			clear(o.polls)
 		}
 	}
 }

@@ -45,6 +45,7 @@ func FuzzParseSchedule(f *testing.F) {
 	f.Add("1o,2o,1a,2a,2B12get_children")
 	f.Add("1o,2o,1a,1r,1G,2a")
 	f.Add("1o,1a,1Z2,1E1")
+	f.Add("1O,2O,1s,1a,1Vcreate,2a,1u,2U,1Udelete,1P,1p,2K")
 	f.Add("1o,1N,2o,1a,1E,1H,2D,2X")
 	f.Fuzz(func(t *testing.T, text string) {
 		s, err := ParseSchedule(text)

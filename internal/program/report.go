@@ -24,6 +24,9 @@ var cases = []struct {
 	{burst, "burst"},
 	{disconnect, faultbudget.LostConnection.String()},
 	{expire, faultbudget.Expiry.String()},
+	{outage, "outage"},
+	{partition, faultbudget.Partition.String()},
+	{removal, faultbudget.Deletion.String()},
 }
 
 // caseName returns the name of the case to which a fault belongs.
@@ -179,9 +182,7 @@ func (out *CheckResult) Report(command func(*ConfirmedViolation) string, chapter
 		r.Sites = out.coverage.report()
 	}
 	r.NotTried = impossibleFaults
-	for _, f := range out.OmittedFaults() {
-		r.Report.NotTried = append(r.Report.NotTried, f.String())
-	}
+	r.Report.NotTried = out.OmittedFaults()
 	for _, f := range out.Findings {
 		r.Findings = append(r.Findings, f.report(command(f), chapter(f.Chapter())))
 	}

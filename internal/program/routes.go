@@ -16,7 +16,8 @@ const (
 	noWaiter                  // the first client releases the lock before the others want it
 	timedOut                  // the second client calls try, and the first holds the lock until that gives up
 	pastDeadline              // the same with acquire, which gives up only if the lock has a deadline of its own
-	brokenHold                // the first client loses its connection while it holds the lock and the second waits
+	brokenHold                // the first client loses the servers while it holds the lock and the second waits
+	fullQueue                 // a waiter loses its znode while the first client holds the lock and all others wait
 )
 
 func (t *tour) route() route { return t.probe.site.route }
@@ -74,9 +75,15 @@ func (t *tour) detour(r *run, st step) (instead step, due bool) {
 	switch way := t.route(); {
 	case t.fired:
 	case way == brokenHold && followsHold(st):
-		instead = step{client: 0, action: disconnect}
+		instead = step{client: 0, action: t.probe.action}
 		t.fired = r.clients[0].In(trace.Holding) && r.can(instead)
 		return instead, t.fired
+	case way == fullQueue && st == step{client: 0, action: release}:
+		instead = step{client: t.probe.site.nth, action: removal}
+		t.fired = r.can(instead)
+		return instead, t.fired
+	case way == queued && st == step{client: 0, action: release} && len(r.clients) > 1:
+		t.waitersHaveClaims = r.canRemoveClaim(r.clients[1])
 	case way == timedOut && st == step{client: 1, action: acquire}:
 		return step{client: 1, action: try}, !r.noTimeouts.Load()
 	case way.hasCleanup() && st == step{client: 0, action: release}:
@@ -106,7 +113,7 @@ func (t *tour) nextSite(r *run, c *client) (at site, isSite bool) {
 	case way == noWaiter:
 		at.route = noWaiter
 		return at, isSite && c.Index == 0 && c.In(trace.Releasing)
-	case way == brokenHold:
+	case way == brokenHold, way == fullQueue:
 		return at, false
 	case t.follows(r, c):
 		return at, isSite

@@ -40,8 +40,14 @@ type run struct {
 	mostSessions int // that one client has had at a time
 	watch        reconnectionWatch
 
-	hasBurst       bool
+	downtime    downtime
+	recovery    recovery
+	partitioned []int // the clients that the schedule is to cut off
+
+	mayBackOff     bool  // a burst, an outage or a partition has made the retries of a client fail
 	longestBackoff ticks // of a client's silences since then
+
+	sendsInOpen bool // the lock has sent a request of its own during open
 }
 
 // A result is the outcome of a run. The run was clean if it has neither a violation nor a reason for being abandoned.
@@ -66,6 +72,7 @@ func (ch *checker) execute(ctx context.Context, h *host, p pace, script Schedule
 	r := ch.newRun(ctx, h, p)
 	defer r.close()
 	r.racing = script.has(awaitTimeout)
+	r.partitioned = s.partitionedClients(script)
 	for _, st := range script {
 		r.replay(st)
 	}
@@ -203,21 +210,28 @@ func (r *run) can(st step) bool {
 	case awaitGiveUp:
 		return c.In(trace.Acquiring) && r.holder() != nil
 	case release, longHold:
-		return c.In(trace.Holding)
+		return c.In(trace.Holding) && !c.asked
+	case partition:
+		return c.Holds() && c.recovered()
+	case removal:
+		return r.canRemoveClaim(c)
+	case outage:
+		hasRequest := c.next().Class == trace.Request && c.next().Op == st.op
+		return !r.downtime.isOn && (hasRequest || st.op == trace.NoOp)
 	case awaitStepDown:
 		return r.layout.Holds && c.In(trace.Holding) && c.Stale
-	case highSequence:
+	case highSequence, awaitServers, heal:
 		return true
 	case sweep:
 		return !slices.ContainsFunc(r.clients, (*client).Active)
 	case lapse:
-		return r.sinceProgress() >= r.patienceFor(c) && r.hasAbandonedSession(c)
+		return r.sinceProgress() >= r.patienceFor(c) && !r.isOffline(c) && r.hasAbandonedSession(c)
 	case serve, serveLate:
-		return len(c.requests) > 0
+		return len(c.requests) > 0 && !c.IsCut
 	case loseRequest, loseReply, burst:
-		return c.next().Class == trace.Request && c.next().Op == st.op
+		return c.next().Class == trace.Request && c.next().Op == st.op && !c.IsCut
 	case deliver:
-		return !c.Crashed && c.held(trace.Notice)+c.held(trace.Reply) > 0
+		return !c.Crashed && !c.IsCut && c.held(trace.Notice)+c.held(trace.Reply) > 0
 	}
 	return c.Active() && c.connected() && st.session <= len(c.sessions())
 }
@@ -227,8 +241,11 @@ func (r *run) hasAbandonedSession(c *client) bool { return r.server.Abandoned(c.
 
 // apply executes a step that is possible.
 func (r *run) apply(st step) {
-	if st.action == awaitTimeout {
-		return // handleAnswer has recorded it
+	switch {
+	case st.action == awaitTimeout: // handleAnswer has recorded it
+		return
+	case st.action == awaitServers && !r.downtime.isOn, st.action == heal && !r.clients[st.client].IsCut:
+		return
 	}
 	r.steps = append(r.steps, st)
 	r.perform(st)
@@ -251,6 +268,17 @@ func (r *run) perform(st step) {
 		at := len(r.steps) - 1
 		losses := r.burst(c, st.losses)
 		r.steps[at].losses = losses // so that a replay loses as many, however fast it runs
+	case outage:
+		r.beginOutage(st, time.Now().Add(outageTime))
+	case awaitServers:
+		r.locateOfflineCalls()
+		r.wait(func() bool { return !r.downtime.isOn })
+	case partition:
+		r.partition(c)
+	case heal:
+		r.heal(c)
+	case removal:
+		r.removeClaim(c)
 	case lapse: // a newer session of the client is not affected
 		r.observe(c, judge.Event{Kind: judge.Lapse, Recovered: c.connected()})
 		r.say(english.T("run.lapse", "who", c.name))
@@ -321,6 +349,7 @@ func (r *run) holdLong(holder *client) {
 func (r *run) inject(c *client, a action) {
 	r.observe(c, judge.Event{Kind: eventKinds[a], Msg: c.next()})
 	c.reconnecting = a != crash
+	clear(c.polls)
 	c.background.notePrompt()
 	c.discard()
 	switch a {
@@ -346,57 +375,4 @@ func (r *run) inject(c *client, a action) {
 
 func (r *run) say(text string) {
 	r.server.Record(trace.Event{Kind: trace.Say, Node: trace.NoNode, Text: text})
-}
-
-// replay executes a step of a script. The program may behave differently this time, so replay first lets the client
-// catch up, and skips a step that does not become possible.
-func (r *run) replay(st step) {
-	if r.over() {
-		return
-	}
-	if st.action == open {
-		r.open()
-		return
-	}
-	if st.action == sweep {
-		r.awaitRest()
-	}
-	c := r.clients[st.client]
-	for range maxStepsPerRound / 10 {
-		r.settle()
-		if st.action.hitsRequest() && r.tasks.hasOp(st.op) {
-			r.exposeTask(c, st.op)
-		}
-		r.wait(func() bool { return r.can(st) || !r.isWorthWaitingFor(st) })
-		switch pending := r.catchUpSteps(c); {
-		case r.over():
-			return
-		case r.can(st):
-			r.apply(st)
-			return
-		case len(pending) == 0 || st.action == deliver:
-			return
-		default:
-			r.apply(pending[0])
-		}
-	}
-}
-
-// isWorthWaitingFor reports whether time alone may make a step of a script possible.
-func (r *run) isWorthWaitingFor(st step) bool {
-	c := r.clients[st.client]
-	switch {
-	case st.action == deliver: // only another step can produce a message to deliver
-		return false
-	case len(r.catchUpSteps(c)) > 0:
-		return false
-	case st.action == lapse && r.hasAbandonedSession(c): // it becomes possible however silent the client is
-		return true
-	}
-	return r.silence(c) <= r.replayWait(c)
-}
-
-// catchUpSteps returns the enabled steps that serve c or deliver to it.
-func (r *run) catchUpSteps(c *client) []step {
-	return slices.DeleteFunc(r.enabled(), func(st step) bool { return st.client != c.Index || !st.action.passesMessage() })
 }

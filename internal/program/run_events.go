@@ -60,6 +60,7 @@ func (r *run) wait(until func() bool) {
 		if err := r.server.Err(); err != nil {
 			r.abandon(err.Error())
 		}
+		r.endOutageIfDue()
 		r.serveBackground()
 		r.observeExits()
 		r.observeTick()

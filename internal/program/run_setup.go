@@ -3,6 +3,7 @@ package program
 import (
 	"context"
 	"net"
+	"slices"
 
 	"lockstep/internal/program/judge"
 	"lockstep/internal/zookeeper/zkserver"
@@ -55,10 +56,12 @@ func (r *run) close() {
 	r.closeErr = r.server.Close()
 }
 
-// open adds a client and waits until it is ready.
-func (r *run) open() {
-	r.add(judge.Event{Kind: judge.Open, Client: len(r.clients)})
-	c := &client{Client: r.seen.Clients[len(r.clients)], id: r.host.newClientID(), node: r.server.AddClient()}
+// open adds a client, and waits until it is ready or, for openTogether, has sent its first request.
+func (r *run) open(a action) {
+	r.add(judge.Event{Kind: judge.Open, Client: len(r.clients), Together: a == openTogether})
+	c := &client{Client: r.seen.Clients[len(r.clients)], id: r.host.newClientID(), node: r.server.AddClient(), polls: map[string]int{}}
+	c.startsTogether = a == openTogether
+	c.awaitsPartition = slices.Contains(r.partitioned, c.Index)
 	c.name = r.trace.Name(c.node)
 	c.process = r.host.processes[c.Index%len(r.host.processes)]
 	port := r.fixedPort
@@ -73,7 +76,7 @@ func (r *run) open() {
 	}
 	port.handler.Store(new(func(nc net.Conn) { r.readConn(owner, nc) }))
 	r.clients = append(r.clients, c)
-	r.steps = append(r.steps, step{client: c.Index, action: open})
+	r.steps = append(r.steps, step{client: c.Index, action: a})
 	var onOutput func(string)
 	if r.showOutput {
 		onOutput = func(line string) { r.post(callsOf(c), func() { r.recordOutput(c, line) }) }
@@ -81,11 +84,21 @@ func (r *run) open() {
 	c.process.subscribe(c.id, func(a answer) { r.post(callsOf(c), func() { r.handleAnswer(c, a) }) }, onOutput)
 	c.process.call(c.id, "open "+port.address())
 	r.resetStall()
+	r.awaitOpen(c)
+	r.awaitConnections(c)
+}
+
+// awaitOpen waits until the call open of c has returned, or needs a step of the schedule.
+func (r *run) awaitOpen(c *client) {
+	if c.startsTogether { // its silence may mean that it waits for another client's open, inside their process
+		r.touch(c)
+		r.wait(func() bool { return !c.Busy() || len(c.requests) > 0 || r.silence(c) > toTicks(reconnectTime) })
+		return
+	}
 	r.wait(func() bool { return !c.Busy() || r.stalled() })
 	if c.Busy() && !r.over() {
 		r.observeStall()
 	}
-	r.awaitConnections(c)
 }
 
 // awaitConnections waits for the connections that a new client's library makes in the background. On a shared port, only

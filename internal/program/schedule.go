@@ -18,6 +18,7 @@ type action byte
 
 const (
 	open          action = 'o'
+	openTogether  action = 'O' // open, and leave the requests of that call to the steps that follow
 	acquire       action = 'a'
 	try           action = 't' // acquire with a timeout
 	tryLong       action = 'T' // acquire with a timeout so long that it is no reason to give up
@@ -38,6 +39,11 @@ const (
 	loseRequest   action = 'Q'
 	loseReply     action = 'R'
 	burst         action = 'B' // lose the client's requests until its call returns, up to a limit
+	outage        action = 'U' // make the servers unreachable for all clients; with an operation, lose the client's request
+	awaitServers  action = 'u' // wait until the outage has ended
+	partition     action = 'P' // cut a holder off, and wait until its sessions have expired
+	heal          action = 'p' // end the partition
+	removal       action = 'K' // delete a waiter's znode, as an operator
 )
 
 // eventKinds gives the event with which an action starts.
@@ -74,8 +80,24 @@ func (a action) isFault() bool {
 	case burst, try, longHold, highSequence, sweep:
 		return true
 	}
-	return slices.Contains(faultActions[:], a)
+	return slices.Contains(faultActions[:], a) || slices.Contains(flaglessFaults, a)
 }
+
+// flaglessFaults lists the faults that only a check without fault flags injects.
+var flaglessFaults = []action{outage, partition, removal}
+
+// isLengthy reports whether the fault takes seconds of real time.
+func (a action) isLengthy() bool { return a == burst || a == outage || a == partition }
+
+// excusesExit reports whether a client may exit when it notices the fault.
+func (a action) excusesExit() bool { return a == expire || slices.Contains(flaglessFaults, a) }
+
+// isScripted reports whether a random strategy never takes the action, so that a variation of a schedule must keep it.
+func (a action) isScripted() bool {
+	return slices.Contains([]action{openTogether, highSequence, sweep, awaitGiveUp}, a) || slices.Contains(flaglessFaults, a)
+}
+
+func (a action) opens() bool { return a == open || a == openTogether }
 
 // passesMessage reports whether the action only lets a client's call proceed, without any delay or fault.
 func (a action) passesMessage() bool { return a == serve || a == deliver }
@@ -93,8 +115,9 @@ type step struct {
 	op     trace.Op // if the action hits a request, its operation
 	losses int      // for a burst, its most losses; 0 until it has ended, if it has the default length
 
-	// after is serve or deliver for an expiry between two requests, and otherwise 0. The scheduler holds a client's messages,
+	// after is serve or deliver for an expiry between two requests. The scheduler holds a client's messages,
 	// so a plain expiry nearly always fails one of them, which reveals it. This one lets the message through first.
+	// For an outage, serve means that the server executes the request, and the reply is lost.
 	after action
 
 	// session selects the one session that an expiry ends, by its place in [client.sessions], counting from 1. If it is 0,
@@ -102,20 +125,31 @@ type step struct {
 	session int
 }
 
-// The letters of the expiries that have step.after.
+// The letters of the steps that have step.after.
 const (
 	expireAfterReply  = 'Z'
 	expireAfterNotice = 'Y'
+	outageAtReply     = 'V'
 )
+
+// loss returns the action that loses the message at which an outage begins.
+func (st step) loss() action {
+	if st.after == serve {
+		return loseReply
+	}
+	return loseRequest
+}
 
 // belongsTo reports whether the step concerns a client. A sweep concerns only the server.
 func (st step) belongsTo(client int) bool { return st.client == client && st.action != sweep }
 
 func (st step) letter() byte {
-	switch st.after {
-	case serve:
+	switch {
+	case st.after == serve && st.action == outage:
+		return outageAtReply
+	case st.after == serve:
 		return expireAfterReply
-	case deliver:
+	case st.after == deliver:
 		return expireAfterNotice
 	}
 	return byte(st.action)
@@ -141,7 +175,7 @@ func (s Schedule) String() string {
 	return strings.Join(words, ",")
 }
 
-var stepPattern = regexp.MustCompile(`^([1-9][0-9]?)(?:([oatTwWrshdCDLNGHX]|[EYZ][1-9]?)|([QR]|B[1-9][0-9]?)([^0-9].*))$`)
+var stepPattern = regexp.MustCompile(`^([1-9][0-9]?)(?:([oOatTwWrshdCDLNGHXUuPpK]|[EYZ][1-9]?)|([QRUV]|B[1-9][0-9]?)([^0-9].*))$`)
 
 // ParseSchedule parses the result of [Schedule.String].
 func ParseSchedule(text string) (s Schedule, err error) {
@@ -160,6 +194,8 @@ func ParseSchedule(text string) (s Schedule, err error) {
 			st.action, st.after = expire, serve
 		case expireAfterNotice:
 			st.action, st.after = expire, deliver
+		case outageAtReply:
+			st.action, st.after = outage, serve
 		}
 		if st.action == expire && len(m[2]) > 1 {
 			st.session, _ = strconv.Atoi(m[2][1:])
@@ -172,11 +208,11 @@ func ParseSchedule(text string) (s Schedule, err error) {
 			}
 			st.op = ops[at]
 		}
-		if st.action == open {
+		if st.action.opens() {
 			opened++
 		}
 		unavailable := number > min(opened, faultbudget.MaxClients)
-		outOfOrder := st.action == open && number != opened
+		outOfOrder := st.action.opens() && number != opened
 		if unavailable || outOfOrder {
 			const rule = "at most %d clients can be used, and each must first be opened, in order"
 			return nil, fmt.Errorf("step %d: "+rule, i+1, faultbudget.MaxClients)
@@ -195,11 +231,16 @@ func (s Schedule) count(match func(step) bool) (n int) {
 	return n
 }
 
-func (s Schedule) clients() int { return s.count(func(st step) bool { return st.action == open }) }
+func (s Schedule) clients() int { return s.count(func(st step) bool { return st.action.opens() }) }
 func (s Schedule) faults() int  { return s.count(func(st step) bool { return st.action.isFault() }) }
 
 func (s Schedule) has(a action) bool {
 	return slices.ContainsFunc(s, func(st step) bool { return st.action == a })
+}
+
+// hasAny reports whether the action of some step matches.
+func (s Schedule) hasAny(matches func(action) bool) bool {
+	return slices.ContainsFunc(s, func(st step) bool { return matches(st.action) })
 }
 
 // burstLosses returns the number of requests that the schedule's bursts lose.
@@ -228,13 +269,25 @@ func (s Schedule) reproducing(v *judge.Violation) Schedule {
 	return s
 }
 
-// compare orders schedules by their number of faults, then of bursts, and then of steps.
+// compare orders schedules by their number of faults, then of lengthy faults and joint starts, and then of steps.
 func (s Schedule) compare(other Schedule) int {
-	isBurst := func(st step) bool { return st.action == burst }
-	return cmp.Or(s.faults()-other.faults(), s.count(isBurst)-other.count(isBurst), len(s)-len(other))
+	isElaborate := func(st step) bool { return st.action.isLengthy() || st.action == openTogether }
+	return cmp.Or(s.faults()-other.faults(), s.count(isElaborate)-other.count(isElaborate), len(s)-len(other))
 }
 
-// simplifications returns variants of s that lack a client, a round or a fault, or have one loss in the place of a burst.
+// openedInTurn returns s with each client opened before the next one.
+func (s Schedule) openedInTurn() Schedule {
+	s = slices.Clone(s)
+	for i := range s {
+		if s[i].action == openTogether {
+			s[i].action = open
+		}
+	}
+	return s
+}
+
+// simplifications returns variants of s that lack a client, a round, a fault or a joint start, or have one loss in the place of a
+// burst or an outage.
 func (s Schedule) simplifications() (all []Schedule) {
 	without := func(drop func(i int, st step) bool) (rest Schedule) {
 		for i, st := range s {
@@ -244,10 +297,13 @@ func (s Schedule) simplifications() (all []Schedule) {
 		}
 		return rest
 	}
+	if s.has(openTogether) {
+		all = append(all, s.openedInTurn())
+	}
 	started := map[int]bool{}
 	for at, this := range s {
 		switch {
-		case this.action == open && s.clients() > 1:
+		case this.action.opens() && s.clients() > 1:
 			rest := without(func(_ int, st step) bool { return st.belongsTo(this.client) })
 			for i := range rest {
 				if rest[i].action == sweep {
@@ -256,13 +312,13 @@ func (s Schedule) simplifications() (all []Schedule) {
 					rest[i].client--
 				}
 			}
-			if rest[0].action == open {
+			if rest[0].action.opens() {
 				all = append(all, rest)
 			}
 		case this.action.acquires():
 			if started[this.client] {
 				fromThisRound := func(i int, st step) bool { return st.belongsTo(this.client) && i >= at }
-				inEarlierRounds := func(i int, st step) bool { return st.belongsTo(this.client) && i < at && st.action != open }
+				inEarlierRounds := func(i int, st step) bool { return st.belongsTo(this.client) && i < at && !st.action.opens() }
 				all = append(all, without(fromThisRound), without(inEarlierRounds))
 			}
 			started[this.client] = true
@@ -275,8 +331,8 @@ func (s Schedule) simplifications() (all []Schedule) {
 			}
 			all = append(all, plain, s[:at+1])
 		}
-		if this.action == burst {
-			all = append(all, append(slices.Clone(s[:at]), step{client: this.client, action: loseRequest, op: this.op}))
+		if this.action.isLengthy() && this.op != trace.NoOp {
+			all = append(all, append(slices.Clone(s[:at]), step{client: this.client, action: this.loss(), op: this.op}))
 		}
 	}
 	return all

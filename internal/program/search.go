@@ -86,6 +86,8 @@ func (ch *checker) searchAll(ctx context.Context, hosts *pool) {
 // run executes the schedules until ctx ends. Its inquiries continue until inquiryCtx ends.
 func (s *search) run(ctx, inquiryCtx context.Context) {
 	coverage := s.findQuickSites(func(tour *strategy) *run { return s.runOne(ctx, tour) })
+	coverage.isSerial = s.overlap() == 1
+	coverage.pending = coverage.probes()
 	s.start = time.Now()
 	s.mu.Lock()
 	s.out.totals = totals{}
@@ -202,7 +204,8 @@ func (s *search) planNext(i int) (Schedule, *strategy) {
 	switch {
 	case s.hasOnlyProbesLeft(i):
 		next = slices.IndexFunc(cov.pending, cov.isQuickAndUntried)
-	case i%2 == 1 && len(cov.pending) > 0:
+	case len(cov.pending) == 0:
+	case i%2 == 1, s.Runs <= 0 && len(cov.pending) >= s.plannedRuns()-i: // the default search leaves none out
 		next = 0
 	}
 	if next >= 0 {
@@ -268,7 +271,7 @@ func (s *search) examine(ctx context.Context, r *run) *inquiry {
 		return nil
 	case r.exit != nil:
 		s.out.lostExit = nil
-	case s.out.exitSuspects > 0 && r.steps.has(expire):
+	case s.out.exitSuspects > 0 && r.steps.hasAny(action.excusesExit):
 		r.host.retired.Store(true) // the client may exit when it notices, during another schedule
 	}
 	switch {

@@ -1,13 +1,11 @@
 package program
 
 import (
-	"maps"
 	"slices"
 	"time"
 
 	"lockstep/internal/analysis/story"
 	"lockstep/internal/check/faultbudget"
-	"lockstep/internal/i18n"
 	"lockstep/internal/program/judge"
 	"lockstep/trace"
 )
@@ -25,24 +23,33 @@ const (
 	maxAttempts = 3
 )
 
-// expireInGap is the fault of a probe that expires the session just after its site. It is not the action of any step.
-const expireInGap action = expireAfterReply
+// These faults of a probe are not the action of any step.
+const (
+	expireInGap action = expireAfterReply // expire the session just after the site
+	lateRetry   action = '~'              // lose the site's message, and hold the retry back; see recovery
+)
 
-// gapFaultName is the name of expireInGap in a report.
-const gapFaultName = "expiry-between-requests"
+// probeNames holds their names in a report.
+var probeNames = map[action]string{expireInGap: "expiry-between-requests", lateRetry: "late-retry"}
 
 // A site is a request in a call, such as the second getChildren of acquire. The site of a gap may also be a notification.
 type site struct {
 	call trace.ProcPhase // Acquiring or Releasing
 	op   trace.Op        // NoOp for a notification
-	nth  int             // among the call's requests with that operation, counting from 1
+	nth  int             // among the call's requests with that operation, counting from 1; on the route fullQueue, among the waiters
 
 	route       route // of the tours that pass it
 	uncontended bool  // the call is the first client's acquire on the route queued
 	session     int   // that expires in a gap; see step
+	atReply     bool  // an outage or a late retry begins with the loss of the reply, and not of the request
+	withCalls   bool  // on the route brokenHold, the holder releases the lock before the fault has ended
 }
 
 func (s site) String() string {
+	if s.atReply {
+		s.atReply = false
+		return msg.T("site.reply", "site", s.String())
+	}
 	if n := s.session; n > 0 {
 		s.session = 0
 		return msg.T("site.session", "site", s.String(), "n", n)
@@ -60,7 +67,12 @@ func (s site) String() string {
 	case pastDeadline:
 		return msg.T("site.past-deadline", "op", op, "n", s.nth)
 	case brokenHold:
+		if s.withCalls {
+			return msg.T("site.hold-and-release")
+		}
 		return msg.T("site.hold")
+	case fullQueue:
+		return msg.T("site.waiter", "n", s.nth)
 	}
 	if s.op == trace.NoOp {
 		return msg.T("site.notification", "n", s.nth, "call", callNames[s.call])
@@ -81,6 +93,14 @@ type probe struct {
 	action action
 }
 
+// holdsRetry reports whether the probe holds back what its client sends after the fault. Apart from a late retry, that applies if the
+// fault may have freed the lock behind the client's back, so that the next holder must get it first.
+func (p probe) holdsRetry() bool {
+	isLeaving := p.site.call == trace.Releasing || p.site.route.hasCleanup()
+	mayFreeLock := p.action == expireInGap || p.action == outage && p.site.atReply
+	return p.action == lateRetry || isLeaving && mayFreeLock
+}
+
 // A tour is a run in which the clients take the route of its probe's site, and each has one round. Their calls thus make
 // the same requests every time.
 type tour struct {
@@ -90,6 +110,8 @@ type tour struct {
 
 	sites  []site // that the run has passed
 	polled bool   // a call that the tour follows polls
+
+	waitersHaveClaims bool // a client that waits in the tour has a znode of its own
 
 	waitingSince time.Time // when the holder began to wait for the second client to give up
 
@@ -121,11 +143,17 @@ func (ch *checker) tourStrategy(p probe) *strategy {
 	s.slowHolder = true
 	s.slowVictim = true
 	s.tour = &tour{probe: p}
+	s.holdsRetries = p.holdsRetry()
+	s.callsInFault = p.site.withCalls
+	s.questions = p.action == partition
+	if p.site.route == fullQueue { // the holder queues again, so that even the last waiter has a successor
+		s.rounds[0] = min(2, ch.Rounds)
+	}
 	if p.action == burst && ch.Budget != nil {
 		s.tour.losses = ch.Budget[faultbudget.LostRequest]
 	}
 	// A holder may give up its session some time after the fault. The long hold that shows this is free if all runs overlap.
-	s.holdsLong = p.site.route == brokenHold && ch.Hold > 0 && ch.overlap() == maxOverlap
+	s.holdsLong = p.action == disconnect && p.site.route == brokenHold && ch.Hold > 0 && ch.overlap() == maxOverlap
 	return s
 }
 
@@ -186,18 +214,38 @@ func (t *tour) visit(r *run, st step) (fault step, due bool) {
 	if !slices.Contains(t.sites, at) {
 		t.sites = append(t.sites, at)
 	}
+	at.atReply = t.probe.site.atReply
 	if t.probe.action == 0 || at != t.probe.site {
 		return step{}, false
 	}
 	t.fired = true
-	if t.probe.action == expireInGap { // in a clean-up; visitGap has seen to the other gaps
-		return step{client: c.Index, action: expire, after: serve}, true
+	return t.faultAt(c), true
+}
+
+// faultAt returns the step that injects the probe's fault into the next request of c.
+func (t *tour) faultAt(c *client) step {
+	at := t.probe.site
+	fault := step{client: c.Index, action: t.probe.action, losses: t.losses}
+	switch {
+	case fault.action == expireInGap: // in a clean-up; visitGap has seen to the other gaps
+		return step{client: c.Index, action: expire, after: serve}
+	case fault.action == lateRetry:
+		fault.action = at.loss()
+	case fault.action == outage && at.atReply:
+		fault.after = serve
 	}
-	fault = step{client: c.Index, action: t.probe.action, losses: t.losses}
-	if fault.action.hitsRequest() {
+	if fault.action.hitsRequest() || fault.action == outage {
 		fault.op = at.op
 	}
-	return fault, true
+	return fault
+}
+
+// loss returns the action that loses the message of the site.
+func (s site) loss() action {
+	if s.atReply {
+		return loseReply
+	}
+	return loseRequest
 }
 
 // visitGap notes the message that a passes on in the call of c, if any, and reports whether the probe's gap follows it.
@@ -233,287 +281,4 @@ func (t *tour) gaps() (all []site) {
 		}
 	}
 	return all
-}
-
-// siteFaults returns the faults that the search injects at their sites; see sitesOf.
-func (o *Options) siteFaults() (faults []action) {
-	switch {
-	case o.Schedule != nil:
-		return nil
-	case o.Budget == nil:
-		faults = []action{loseRequest, loseReply, burst, expireInGap}
-		if o.Clients > 1 {
-			faults = append(faults, disconnect)
-		}
-		return faults
-	}
-	for f, n := range o.Budget {
-		if n > 0 {
-			faults = append(faults, faultActions[f])
-		}
-	}
-	if o.Budget[faultbudget.LostRequest] > 1 {
-		faults = append(faults, burst)
-	}
-	if o.Budget[faultbudget.Expiry] > 0 {
-		faults = append(faults, expireInGap)
-	}
-	return faults
-}
-
-// A coverage holds the probes of a search, and what has become of them.
-type coverage struct {
-	tour  *tour  // that has found the sites
-	sites []site // of the contended calls
-	gaps  []site // the messages after which a call sends another request
-
-	uncontended []site // of an acquire of a free lock, and of a release without a waiter
-	cleanups    []site // of an acquire that has given up
-	holds       []site // the hold, unless the lock has only one client
-	onlyHolds   bool   // a disconnection is tried only there, because a lost request covers it at a site
-
-	faults   []action
-	pending  []probe
-	taken    int // from pending
-	attempts map[probe]int
-	passes   map[probe]int // the attempts that have reached the site and finished without a violation; one covers it
-
-	// outlasted holds the length of each burst that has ended before its call's retries did. Such a site is not covered,
-	// because the lock's error handling has not run.
-	outlasted map[probe]int
-
-	failedByLibrary map[probe]bool // see wasFailedByLibrary
-	reopensAtOnce   bool           // go-zookeeper has replaced an expired session without a pause
-}
-
-func newCoverage(faults []action) coverage {
-	return coverage{
-		faults:          faults,
-		attempts:        map[probe]int{},
-		passes:          map[probe]int{},
-		outlasted:       map[probe]int{},
-		failedByLibrary: map[probe]bool{},
-	}
-}
-
-// findSites runs tours without faults, and plans the probes. It leaves any violation to the schedules that follow. run
-// executes one tour, and returns nil if it cannot. One tour may last for Options.Hold.
-func (ch *checker) findSites(run func(*strategy) *run) coverage {
-	cov := ch.findQuickSites(run)
-	cov.addCleanups(ch.findCleanups(&cov, pastDeadline, run))
-	cov.pending = cov.probes()
-	return cov
-}
-
-// findQuickSites is like findSites, but omits the sites that only a long hold reveals.
-func (ch *checker) findQuickSites(run func(*strategy) *run) coverage {
-	cov := newCoverage(ch.siteFaults())
-	if cov.faults == nil {
-		return cov
-	}
-	t, r := ch.explore(queued, run)
-	if r != nil {
-		ch.layout.noteFeatures(r)
-	}
-	cov.tour = t
-	cov.gaps = slices.DeleteFunc(t.gaps(), t.dependsOnTiming)
-	cov.sites = slices.DeleteFunc(slices.Clone(t.sites), func(at site) bool { return !at.isContended() })
-	cov.onlyHolds = ch.Budget == nil
-	if ch.Clients > 1 {
-		cov.holds = []site{{route: brokenHold}}
-	}
-	if ch.Clients > 1 && cov.losesMessages() {
-		alone, _ := ch.explore(noWaiter, run)
-		cov.uncontended = slices.Concat(slices.DeleteFunc(t.sites, site.isContended), alone.sites)
-	}
-	cov.addCleanups(ch.findCleanups(&cov, timedOut, run))
-	cov.pending = cov.probes()
-	return cov
-}
-
-// explore runs the tour that finds the sites of a route. The run is nil if it could not start.
-func (ch *checker) explore(way route, run func(*strategy) *run) (*tour, *run) {
-	s := ch.tourStrategy(probe{site: site{route: way}})
-	r := run(s)
-	s.tour.sites = slices.DeleteFunc(s.tour.sites, s.tour.dependsOnTiming)
-	return s.tour, r
-}
-
-// dependsOnTiming reports whether a later tour might not reach a site; see maxPolledSites.
-func (t *tour) dependsOnTiming(at site) bool {
-	return t.polled && !at.uncontended && at.nth > maxPolledSites
-}
-
-// losesMessages reports whether the search tries a lost request or a lost reply.
-func (cov *coverage) losesMessages() bool {
-	return slices.ContainsFunc(cov.faults, action.losesOneMessage)
-}
-
-// findCleanups returns the sites of the clean-up on the route timedOut or pastDeadline, if the waiter gives up there.
-func (ch *checker) findCleanups(cov *coverage, way route, run func(*strategy) *run) []site {
-	canGiveUp := !ch.noTimeouts.Load()
-	if way == pastDeadline {
-		canGiveUp = ch.Hold > 0 && ch.GiveUp == 0
-	}
-	if !canGiveUp || ch.Clients < 2 || !cov.losesMessages() {
-		return nil
-	}
-	t, r := ch.explore(way, run)
-	if r == nil || !r.steps.has(awaitTimeout) {
-		return nil
-	}
-	return t.sites
-}
-
-// addCleanups adds the sites of one clean-up, and the gaps between them.
-func (cov *coverage) addCleanups(sites []site) {
-	cov.cleanups = append(cov.cleanups, sites...)
-	cov.gaps = append(cov.gaps, sites[:max(0, len(sites)-1)]...)
-}
-
-// sitesOf returns the sites at which a fault is injected.
-func (cov *coverage) sitesOf(fault action) []site {
-	switch {
-	case fault == expireInGap:
-		return cov.gaps
-	case fault.losesOneMessage():
-		return slices.Concat(cov.sites, cov.uncontended, cov.cleanups)
-	case fault == disconnect && cov.onlyHolds:
-		return cov.holds
-	case fault == disconnect:
-		return slices.Concat(cov.sites, cov.holds)
-	}
-	return cov.sites
-}
-
-// probes returns every probe of the search. Those of the contended calls come first, because a short search may not get
-// further, and their bursts take longest.
-func (cov *coverage) probes() (all []probe) {
-	var others []probe
-	for _, fault := range cov.faults {
-		for _, at := range cov.sitesOf(fault) {
-			if p := (probe{at, fault}); at.isContended() || fault == expireInGap {
-				all = append(all, p)
-			} else {
-				others = append(others, p)
-			}
-		}
-	}
-	return append(all, others...)
-}
-
-// take removes and returns pending probe number i.
-func (cov *coverage) take(i int) probe {
-	p := cov.pending[i]
-	cov.pending = slices.Delete(cov.pending, i, i+1)
-	cov.taken++
-	return p
-}
-
-// isQuickAndUntried reports whether a probe has yet to run, and is not a burst, which waits for many backoffs.
-func (cov *coverage) isQuickAndUntried(p probe) bool {
-	return p.action != burst && cov.attempts[p] == 0
-}
-
-// add records the result of a probe's run, and reports whether the probe needs another, as it does if it has not reached its
-// site. One whose run was abandoned stays uncovered, because the run did not show that the lock recovers from the fault.
-func (cov *coverage) add(t *tour, r *result) (needsAnother bool) {
-	p := t.probe
-	cov.attempts[p]++
-	if r.reconnection.reopened && !r.reconnection.paused {
-		cov.reopensAtOnce = true
-	}
-	failedByLibrary := cov.wasFailedByLibrary(p.site, r.reconnection)
-	if failedByLibrary {
-		cov.failedByLibrary[p] = true
-	}
-	switch {
-	case r.verdict.Violation != nil: // the search reports it
-		return false
-	case !t.fired:
-		return cov.attempts[p] < maxAttempts
-	case r.missedGap:
-		return cov.attempts[p] < maxGapAttempts
-	case failedByLibrary:
-		return cov.attempts[p] < maxAttempts
-	case r.abandoned != "":
-		return false
-	case p.action == burst && !r.verdict.RetriesUsedUp:
-		cov.outlasted[p] = r.steps.burstLosses()
-		return false
-	}
-	cov.passes[p]++
-	mayHaveMissed := p.action == expireInGap && r.exit == nil // a program that has exited has noticed the expiry
-	return mayHaveMissed && cov.passes[p] < gapPasses
-}
-
-// SiteCoverage tells which requests of a lock's calls have passed a fault.
-type SiteCoverage struct {
-	Fault   string   `json:"fault"`
-	Sites   int      `json:"sites"`
-	Covered int      `json:"covered"`
-	Missed  []string `json:"missed,omitempty"`
-
-	Outlasted []string `json:"outlasted,omitempty"` // the missed sites whose retries have outlasted a burst
-}
-
-func (cov *coverage) report() (all []SiteCoverage) {
-	for _, fault := range cov.faults {
-		row := SiteCoverage{Fault: caseName(fault), Sites: len(cov.sitesOf(fault))}
-		if fault == expireInGap {
-			row.Fault = gapFaultName
-		}
-		for _, at := range cov.sitesOf(fault) {
-			p := probe{at, fault}
-			if cov.passes[p] > 0 {
-				row.Covered++
-			} else {
-				row.Missed = append(row.Missed, at.String())
-			}
-			if cov.outlasted[p] > 0 {
-				row.Outlasted = append(row.Outlasted, at.String())
-			}
-		}
-		all = append(all, row)
-	}
-	return all
-}
-
-// describe returns the lines of a clean result that say what the probes have covered.
-func (cov *coverage) describe() (lines []string) {
-	if cov.faults == nil {
-		return nil
-	}
-	if len(cov.sites) == 0 {
-		return []string{msg.T("sites.none")}
-	}
-	lines = []string{msg.N("sites", len(cov.sites))}
-	if n := len(cov.uncontended); n > 0 {
-		lines = append(lines, msg.T("sites.uncontended", "n", n))
-	}
-	if n := len(cov.cleanups); n > 0 {
-		lines = append(lines, msg.T("sites.cleanups", "n", n))
-	}
-	for _, row := range cov.report() {
-		key := "sites.fault"
-		if row.Missed != nil {
-			key = "sites.fault.missed"
-		}
-		lines = append(lines, msg.T(key, "fault", row.Fault, "n", row.Covered, "total", row.Sites, "missed", i18n.JoinItems(row.Missed...)))
-	}
-	return lines
-}
-
-// explainOutlasted says which error handling the bursts have not reached, and how to reach it. It returns "" if no call
-// has outlasted a burst.
-func (cov *coverage) explainOutlasted() string {
-	if len(cov.outlasted) == 0 {
-		return ""
-	}
-	shortest := slices.Min(slices.Collect(maps.Values(cov.outlasted)))
-	advice := msg.T("note.outlasted.longer", "n", faultbudget.MaxFaults)
-	if shortest >= faultbudget.MaxFaults {
-		advice = msg.T("note.outlasted.longest")
-	}
-	return i18n.JoinSentences(msg.N("note.outlasted", len(cov.outlasted), "losses", shortest), advice)
 }

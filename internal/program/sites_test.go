@@ -26,14 +26,18 @@ func TestSitesAreCovered(t *testing.T) {
 		budget *faultbudget.Budget
 		faults []string
 	}{
-		{"by default", nil, []string{"lost-request", "lost-reply", "burst", "expiry-between-requests", "lost-connection"}},
-		{"with a fault flag", &faultbudget.Budget{faultbudget.Crash: 1, faultbudget.LostReply: 1}, []string{"crash", "lost-reply"}},
-		{"with several lost requests", &faultbudget.Budget{faultbudget.LostRequest: 2}, []string{"lost-request", "burst"}},
+		{"by default", nil, []string{"lost-request", "lost-reply", "burst", "expiry-between-requests", "lost-connection",
+			"late-retry", "partition", "delete", "outage"}},
+		{"with a fault flag", &faultbudget.Budget{faultbudget.Crash: 1, faultbudget.LostReply: 1}, []string{"crash", "lost-reply", "late-retry"}},
+		{"with several lost requests", &faultbudget.Budget{faultbudget.LostRequest: 2}, []string{"lost-request", "burst", "late-retry"}},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			t.Parallel()
 			o := options(command[0], "correct")
-			o.Budget, o.Runs = c.budget, 3*shortSearch
+			o.Budget = c.budget
+			if c.budget != nil {
+				o.Runs = 3 * shortSearch
+			}
 			out := mustCheck(t, o)
 			expect(t, out, "", "")
 			if got := fmt.Sprint(out.coverage.sites); got != fmt.Sprint(queueSites) {
@@ -52,8 +56,18 @@ func TestSitesAreCovered(t *testing.T) {
 				if row.Fault == "burst" { // the lock retries forever
 					reached = len(row.Outlasted)
 				}
+				const writes = 5 // a create and a delete with and without contention, and the delete after a timeout
 				want := len(queueSites)
 				switch row.Fault {
+				case "outage": // and in the hold, with and without a release
+					want += len(lossSites) + writes + 2
+				case "late-retry": // after a lost request, a lost reply, or each in turn
+					want = writes
+					if c.budget == nil {
+						want *= 2
+					}
+				case "partition", "delete":
+					want = 2
 				case "lost-request", "lost-reply":
 					want += len(lossSites)
 				case "lost-connection": // during the hold
@@ -78,7 +92,7 @@ func TestSitesAreCovered(t *testing.T) {
 		o := options(command[0], "correct")
 		o.Runs = 1
 		got := fmt.Sprint(mustCheck(t, o).Details())
-		for _, want := range []string{"burst: at 0 of 5, but not at create #1 of acquire", "server outage"} {
+		for _, want := range []string{"burst: at 0 of 5, but not at create #1 of acquire", "an outage longer than"} {
 			if !strings.Contains(got, want) {
 				t.Errorf("the details lack %q: %s", want, got)
 			}

@@ -29,6 +29,9 @@ type strategy struct {
 	hidesExpiry  bool // a session expires between two requests of a call
 	surveysTasks bool // the first holder keeps the lock until its background tasks are known
 	hitsTask     bool // the first fault is a lost message, and is kept for a background task of the first holder
+	holdsRetries bool // the retry of a lost request or reply is held back; see recovery
+	callsInFault bool // clients begin their calls during an outage, and a holder its release during its partition
+	slowStart    bool // the others get the lock and queue for it while the last client opens
 	awaited      int  // the step of the latest timed acquire for which a holder has waited
 }
 
@@ -63,6 +66,9 @@ func (l *layout) turns() (all []plannedFault) {
 	}
 	if l.hasContainers {
 		all = append(all, plannedFault{action: sweep})
+	}
+	if l.sendsInOpen {
+		all = append(all, plannedFault{action: openTogether})
 	}
 	return all
 }
@@ -106,7 +112,7 @@ func (ch *checker) plan(n int) (script Schedule, s *strategy) {
 func (s *strategy) planNear(original Schedule, n int) Schedule {
 	cut := n % 2 * s.rng.IntN(len(original))
 	for i, st := range original {
-		if st.action == highSequence || st.action == sweep || st.action == awaitGiveUp { // only a script takes these steps
+		if st.action.isScripted() {
 			cut = max(cut, i+1)
 		}
 	}
@@ -125,7 +131,8 @@ func (s *strategy) planNear(original Schedule, n int) Schedule {
 	s.chooseDelays(n / 2)
 	s.triesLong = original.has(tryLong)
 	s.questions = original.has(awaitStepDown)
-	s.hidesExpiry = slices.ContainsFunc(original, func(st step) bool { return st.after != 0 })
+	s.hidesExpiry = slices.ContainsFunc(original, func(st step) bool { return st.action == expire && st.after != 0 })
+	s.holdsRetries = n%4 >= 2
 	return original[:cut]
 }
 
@@ -150,7 +157,7 @@ func (s *strategy) planRandom(o *Options, turns []plannedFault, n int) Schedule 
 		s.faults = append(s.faults, f)
 	}
 	switch {
-	case turn == 0:
+	case turn == 0, turns[turn].action == openTogether:
 	case turns[turn].action == sweep: // a healthy server does that, so it needs no budget
 		s.planPause(o, cycle%2 == 0)
 	case o.Budget == nil:
@@ -169,6 +176,11 @@ func (s *strategy) planRandom(o *Options, turns []plannedFault, n int) Schedule 
 	isEvenPass := cycle/int(numAims)%2 == 0 // over the aims, so that each is tried both with and without these options
 	s.questions = isEvenPass
 	s.hidesExpiry = isEvenPass
+	s.holdsRetries = !isEvenPass
+
+	if turns[turn].action == openTogether {
+		return s.planJointStart(o.Clients, cycle%2 == 1)
+	}
 
 	// Long timeouts and high sequence numbers are not faults and have no turn, so they share every other schedule
 	// without faults.
@@ -177,6 +189,29 @@ func (s *strategy) planRandom(o *Options, turns []plannedFault, n int) Schedule 
 		return Schedule{{action: open}, {action: highSequence}}
 	}
 	return nil
+}
+
+// planJointStart returns the steps with which the clients start together. If one is slow, its open meets a lock that is in use.
+func (s *strategy) planJointStart(clients int, hasSlowOne bool) (script Schedule) {
+	s.slowStart = hasSlowOne
+	s.slowHolder = s.slowHolder || hasSlowOne
+	for i := range clients {
+		script = append(script, step{client: i, action: openTogether})
+	}
+	return script
+}
+
+// partitionedClients returns the clients that a script, or the strategy after it, cuts off.
+func (s *strategy) partitionedClients(script Schedule) (clients []int) {
+	if s.tour != nil && s.tour.probe.action == partition {
+		return []int{0}
+	}
+	for _, st := range script {
+		if st.action == partition {
+			clients = append(clients, st.client)
+		}
+	}
+	return clients
 }
 
 // chooseDelays selects the steps to delay. Schedules without faults try each kind in turn.
@@ -193,6 +228,10 @@ func (s *strategy) chooseDelays(turn int) {
 // advance takes an enabled step or injects a fault. It may instead wait for more steps to become enabled.
 func (s *strategy) advance(r *run, st step) {
 	c := r.clients[st.client]
+	if r.isOffline(c) { // options has left no choice
+		r.apply(st)
+		return
+	}
 	if s.tour != nil {
 		if detour, due := s.tour.detour(r, st); due {
 			r.apply(detour)
@@ -223,7 +262,7 @@ func (s *strategy) advance(r *run, st step) {
 	}
 	if s.tour != nil {
 		if injected, due := s.tour.visit(r, st); due {
-			r.apply(injected)
+			s.inject(r, injected)
 			return
 		}
 	}
@@ -236,7 +275,7 @@ func (s *strategy) advance(r *run, st step) {
 			if f.action == expire && s.hidesExpiry {
 				injected.after = r.clients[injected.client].pendingInCall()
 			}
-			r.apply(injected)
+			s.inject(r, injected)
 			return
 		}
 	}
@@ -263,6 +302,17 @@ func (s *strategy) advance(r *run, st step) {
 	r.throttle()
 }
 
+// inject takes the step of a fault, and follows the recovery of a call that it interrupts.
+func (s *strategy) inject(r *run, st step) {
+	c := r.clients[st.client]
+	failsRequest := st.action.losesOneMessage() || st.action == expire || st.action == outage
+	isFollowed := s.tour != nil || s.holdsRetries
+	if failsRequest && isFollowed && !c.In(trace.Holding) { // a delay could cost a holder its lease
+		r.followRecovery(c, st.op, s.holdsRetries)
+	}
+	r.apply(st)
+}
+
 // hitTask injects the first fault into the next background request of c, if one comes in time.
 func (s *strategy) hitTask(r *run, c *client) {
 	r.exposeTask(c, trace.NoOp)
@@ -282,7 +332,18 @@ func (s *strategy) mustQuestion(r *run, c *client) bool {
 // options returns the steps that the strategy may take now, at most one for each client. A client's messages come first,
 // unless it keeps repeating them: a task that renews a lease must not put off a call forever.
 func (s *strategy) options(r *run) (steps []step) {
-	isOutOfTurn := func(st step) bool { return s.tour != nil && !s.tour.permits(r, st) }
+	if r.downtime.isOn {
+		return s.outageOptions(r)
+	}
+	r.updateRecovery()
+	rec := &r.recovery
+	if rec.victim != nil && rec.victim.IsCut && !rec.isHeldBack {
+		return []step{s.stepInPartition(r, rec.victim)}
+	}
+	isOutOfTurn := func(st step) bool {
+		followsTour := s.tour != nil && !rec.isHeldBack // otherwise the others would wait for the victim
+		return rec.defers(st) || followsTour && !s.tour.permits(r, st)
+	}
 	isNew := func(st step) bool { return !r.isRepeat(st) }
 	for _, c := range r.clients {
 		possible := slices.DeleteFunc(r.possibleSteps(c), isOutOfTurn)
@@ -333,6 +394,8 @@ func (s *strategy) delay(r *run, st step) delay {
 	case releases && c.Robbed: // the theft may lead to a second holder
 		return whenIdle
 	case s.slowVictim && c.Fault != 0:
+		return afterOthers
+	case s.slowStart && c.In(trace.NotStarted) && c.Index == len(r.clients)-1:
 		return afterOthers
 	case s.slowWatches && c.next().Watch:
 		return afterOthers

@@ -28,10 +28,12 @@ type VirtualTime struct {
 
 // SuiteOptions specifies the test of a lock.
 type SuiteOptions struct {
-	Open   Opener
-	Parent string // a znode that exists before each run, or ""
-	TTL    bool   // the in-memory servers accept TTL znodes
-	Once   bool   // no client uses the lock again after it has released it
+	Open      Opener
+	Path      string // of the lock; a znode there is created if the lock turns out to need one
+	HasParent bool   // that znode exists before each run in any case
+	Terms     Terms
+	TTL       bool // the in-memory servers accept TTL znodes
+	Once      bool // no client uses the lock again after it has released it
 
 	Virtual *VirtualTime // nil for real time
 
@@ -58,8 +60,9 @@ type Suite struct {
 // NewSuite returns a suite, on which [Suite.Learn] must succeed before any trial.
 func NewSuite(o SuiteOptions) *Suite {
 	s := &Suite{options: o}
-	if o.Parent != "" {
-		s.layout.parents = []string{o.Parent}
+	s.layout.likelyParent = o.Path
+	if o.HasParent {
+		s.layout.parents = []string{o.Path}
 	}
 	return s
 }
@@ -70,6 +73,20 @@ func (s *Suite) Learn(ctx context.Context) error {
 		return err
 	}
 	return s.learnSites(ctx)
+}
+
+// WarmUp lets two clients contend for the lock in real time, before any run in virtual time. A channel that the lock makes on
+// its first use, and keeps for all clients, then belongs to no bubble. Otherwise its use in the next bubble would be fatal.
+func (s *Suite) WarmUp(ctx context.Context) {
+	const limit = time.Second
+	ctx, cancel := context.WithTimeout(ctx, limit)
+	defer cancel()
+	options := s.options
+	options.Virtual = nil
+	options.HasParent = true
+	inRealTime := NewSuite(options)
+	ch := inRealTime.newChecker(2)
+	inRealTime.execute(ctx, ch, ch.searchPace(), nil, ch.tourStrategy(probe{})) // the cases report what goes wrong
 }
 
 // newChecker returns a checker for one run, which knows what the suite has learned.
@@ -96,8 +113,8 @@ func (s *Suite) pace(ch *checker) pace {
 	return p
 }
 
-// host runs f with a host for the clients of ch, whose sessions seem to have the given timeout, if it is not 0.
-func (s *Suite) host(ctx context.Context, ch *checker, timeout time.Duration, f func(context.Context, *host) *run) (*run, error) {
+// host runs f with a host for the clients of ch.
+func (s *Suite) host(ctx context.Context, ch *checker, f func(context.Context, *host) *run) (*run, error) {
 	ctx, fail := context.WithCancelCause(ctx)
 	defer fail(nil)
 	ch.fail = fail
@@ -110,7 +127,7 @@ func (s *Suite) host(ctx context.Context, ch *checker, timeout time.Duration, f 
 	}
 	var r *run
 	execute := func() {
-		h := newLocalHost(ctx, local, s.options.Open, ch.Clients, timeout, fail)
+		h := newLocalHost(ctx, local, s.options.Open, ch.Clients, fail)
 		defer h.stopLocal()
 		r = f(ctx, h)
 	}
@@ -127,11 +144,10 @@ func (s *Suite) host(ctx context.Context, ch *checker, timeout time.Duration, f 
 
 // execute is like [checker.execute].
 func (s *Suite) execute(ctx context.Context, ch *checker, p pace, script Schedule, st *strategy) (*run, error) {
-	var timeout time.Duration
 	if script.has(expire) || st.mayExpire() {
-		timeout = s.gapTimeout()
+		p.sessionTimeout = s.gapTimeout()
 	}
-	return s.host(ctx, ch, timeout, func(ctx context.Context, h *host) *run { return ch.execute(ctx, h, p, script, st) })
+	return s.host(ctx, ch, func(ctx context.Context, h *host) *run { return ch.execute(ctx, h, p, script, st) })
 }
 
 // gapTimeout returns a session timeout under which a heartbeat comes soon; see [run.stopWriters]. In real time, it must not be
@@ -146,14 +162,7 @@ func (s *Suite) gapTimeout() time.Duration {
 // learnLayout runs one client alone.
 func (s *Suite) learnLayout(ctx context.Context) error {
 	ch := s.newChecker(1)
-	var first, last *run
-	err := ch.learnLayout(func(p pace, st *strategy, _ bool) (r *run, err error) {
-		last, err = s.execute(ctx, ch, p, nil, st)
-		if first == nil || first.verdict.Violation != nil { // a later run may have the znode that the first has lacked
-			first = last
-		}
-		return last, err
-	})
+	last, err := ch.learnLayout(func(p pace, st *strategy, _ bool) (*run, error) { return s.execute(ctx, ch, p, nil, st) })
 	switch {
 	case last == nil:
 		return err
@@ -167,7 +176,7 @@ func (s *Suite) learnLayout(ctx context.Context) error {
 	case err != nil:
 		return err
 	}
-	s.worksAlone = !first.hasFailed()
+	s.worksAlone = !last.hasFailed()
 	s.layout = ch.layout
 	s.learned = ch.copyLearned()
 	return nil

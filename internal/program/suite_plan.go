@@ -20,6 +20,9 @@ const (
 	SessionExpiry
 	LongHold
 	Timeout
+	Outage
+	Partition
+	Delete
 )
 
 // situationOfFault holds the situation of each fault, apart from a crash of the holder.
@@ -32,6 +35,27 @@ var situationOfFault = map[action]Situation{
 	expire:      SessionExpiry,
 	expireInGap: SessionExpiry,
 	try:         Timeout,
+	outage:      Outage,
+	partition:   Partition,
+	removal:     Delete,
+}
+
+// stagingActions holds the action without which a run has not put the lock in a situation.
+var stagingActions = map[Situation]action{
+	Contention:     acquire,
+	SecondRound:    acquire,
+	HolderCrash:    crash,
+	WaiterCrash:    crash,
+	LostRequest:    loseRequest,
+	LostReply:      loseReply,
+	Burst:          burst,
+	LostConnection: disconnect,
+	SessionExpiry:  expire,
+	LongHold:       longHold,
+	Timeout:        awaitTimeout,
+	Outage:         outage,
+	Partition:      partition,
+	Delete:         removal,
 }
 
 // isIn reports whether a random schedule belongs to a situation. Those without faults serve for one round and for two.
@@ -65,8 +89,11 @@ func (s *Suite) probesOf(c Situation) []probe {
 }
 
 func (p probe) situation() Situation {
-	if p.site.route.hasCleanup() {
+	switch {
+	case p.site.route.hasCleanup() && p.action != outage:
 		return Timeout
+	case p.action == lateRetry:
+		return situationOfFault[p.site.loss()]
 	}
 	return situationOfFault[p.action]
 }

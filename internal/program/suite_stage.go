@@ -9,7 +9,6 @@ import (
 	"strings"
 	"time"
 
-	"lockstep/internal/program/judge"
 	"lockstep/trace"
 	"lockstep/trace/fault"
 )
@@ -18,37 +17,39 @@ import (
 
 // A Stage is a run that a script directs. Its messages pass in a random order, and only during [Stage.RunUntil].
 type Stage struct {
-	run     *run
-	rng     *rand.Rand
-	timeout time.Duration // of a session
-	links   []stagedLink  // by client
+	run   *run
+	rng   *rand.Rand
+	links []stagedLink // by client
 }
 
 // A stagedLink holds the faults of a client's network.
 type stagedLink struct {
-	cutAt      time.Time // zero unless the client is partitioned
-	hasExpired bool      // during that partition
-	delay      time.Duration
-	drop       *fault.Fault // that waits for its request, or nil
+	expiresAt   time.Time // zero unless the client is partitioned, and its sessions are still open
+	delay       time.Duration
+	drop        *fault.Fault // that waits for its request, or nil
+	questioning questioning
 }
 
 // ErrCannotStage is the cause of the error of a fault that no [Stage] can inject.
-var ErrCannotStage = errors.New("a lock with goroutines cannot be paused or restarted, and its servers cannot fail")
+var ErrCannotStage = errors.New(`a script cannot pause or restart a lock with goroutines, or fail one server; ` +
+	`"crash zk" and "restart zk" stage an outage of all servers`)
 
-// Script opens some clients, whose sessions have the given timeout, and calls direct. Then it ends the partitions, and lets each
+// Script opens some clients, whose sessions have the given timeout, and calls direct. Then it ends the faults, and lets each
 // waiter have its turn. If direct ends its goroutine, the run goes on.
 func (s *Suite) Script(ctx context.Context, clients int, seed uint64, timeout time.Duration, direct func(*Stage)) (*Trial, error) {
 	if s.broken != nil {
 		return s.broken, nil
 	}
 	ch := s.newChecker(clients)
-	r, err := s.host(ctx, ch, timeout, func(ctx context.Context, h *host) *run {
-		r := ch.newRun(ctx, h, s.pace(ch))
+	p := s.pace(ch)
+	p.sessionTimeout = timeout
+	r, err := s.host(ctx, ch, func(ctx context.Context, h *host) *run {
+		r := ch.newRun(ctx, h, p)
 		defer r.close()
 		for i := range clients {
 			r.replay(step{client: i, action: open})
 		}
-		st := &Stage{run: r, rng: rand.New(rand.NewPCG(seed, 0)), timeout: timeout, links: make([]stagedLink, clients)}
+		st := &Stage{run: r, rng: rand.New(rand.NewPCG(seed, 0)), links: make([]stagedLink, clients)}
 		if !r.over() {
 			done := make(chan struct{})
 			go func() {
@@ -57,10 +58,7 @@ func (s *Suite) Script(ctx context.Context, clients int, seed uint64, timeout ti
 			}()
 			<-done
 		}
-		for _, c := range r.clients {
-			st.heal(c)
-			c.rounds = 0
-		}
+		st.endFaults()
 		r.complete(plainStrategy(), len(r.steps))
 		return r
 	})
@@ -72,6 +70,17 @@ func (s *Suite) Script(ctx context.Context, clients int, seed uint64, timeout ti
 		err = s.checkIndependence(ctx)
 	}
 	return s.describe(r, v), err
+}
+
+// endFaults ends the outage and the partitions, once the holders that have lost the lock have had their time to notice.
+func (st *Stage) endFaults() {
+	r := st.run
+	st.setOutage(false)
+	st.RunUntil(func() bool { return !slices.ContainsFunc(r.clients, st.awaitsVerdict) }, maxUsualTimeout+r.Patience)
+	for _, c := range r.clients {
+		st.heal(c)
+		c.rounds = 0
+	}
 }
 
 // Trace returns the trace so far.
@@ -91,6 +100,9 @@ func (st *Stage) Inject(f fault.Fault) error {
 	r := st.run
 	i := slices.IndexFunc(r.clients, func(c *client) bool { return c.name == f.Node })
 	switch {
+	case f.Node == "zk" && (f.Kind == fault.Crash || f.Kind == fault.Restart):
+		st.setOutage(f.Kind == fault.Crash)
+		return nil
 	case strings.HasPrefix(f.Node, "zk"), f.Peer != "" && f.Peer != "zk":
 		return fmt.Errorf("%v: %w", f, ErrCannotStage)
 	case i < 0:
@@ -119,30 +131,34 @@ func (st *Stage) Inject(f fault.Fault) error {
 }
 
 func (st *Stage) cut(c *client) {
-	if link := &st.links[c.Index]; link.cutAt.IsZero() {
-		link.cutAt = time.Now()
-		link.hasExpired = false
-		st.run.observe(c, judge.Event{Kind: judge.Disconnect, Msg: c.next()}) // the library will give its connection up
-		st.setPartition(c, fault.Cut)
+	if !c.IsCut {
+		st.links[c.Index].expiresAt = time.Now().Add(st.run.sessionTimeout)
+		st.run.cut(c)
 	}
 }
 
 func (st *Stage) heal(c *client) {
-	if link := &st.links[c.Index]; !link.cutAt.IsZero() {
-		link.cutAt = time.Time{}
-		c.reconnecting = !c.connected()
-		st.setPartition(c, fault.Heal)
-		st.run.touch(c)
-		st.run.resetStall()
+	if c.IsCut {
+		st.links[c.Index].expiresAt = time.Time{}
+		st.run.heal(c)
 	}
 }
 
-// setPartition applies [fault.Cut] or [fault.Heal] to a client's connections and to the trace.
-func (st *Stage) setPartition(c *client, kind fault.Kind) {
+// setOutage begins or ends an outage. No session expires during one, and a server that starts gives each a full timeout.
+func (st *Stage) setOutage(isOn bool) {
 	r := st.run
-	r.server.Record(trace.Event{Kind: trace.Fault, Node: c.node, Fault: kind})
-	st.Trace().SetLink(trace.NewLinkKey(c.node, st.Trace().Server()), trace.Link{Partitioned: kind == fault.Cut})
-	r.host.local.processes[c.Index].port.cut(kind == fault.Cut)
+	switch {
+	case isOn == r.downtime.isOn:
+	case isOn:
+		r.beginOutage(step{action: outage}, time.Time{})
+	default:
+		r.endOutage()
+		for i := range st.links {
+			if link := &st.links[i]; !link.expiresAt.IsZero() {
+				link.expiresAt = time.Now().Add(r.sessionTimeout)
+			}
+		}
+	}
 }
 
 // RunUntil passes messages until a condition holds, the limit has passed or the run is over. It reports whether the condition holds.
@@ -153,12 +169,15 @@ func (st *Stage) RunUntil(condition func() bool, limit time.Duration) bool {
 		var due []step
 		r.wait(func() bool {
 			due = st.dueSteps()
-			return len(due) > 0 || condition() || !time.Now().Before(end)
+			return len(due) > 0 || condition() || !time.Now().Before(end) || slices.ContainsFunc(r.clients, st.isQuestionDue)
 		})
+		questioned := slices.IndexFunc(r.clients, st.isQuestionDue)
 		releases := slices.IndexFunc(due, func(s step) bool { return s.action == release })
 		switch {
 		case r.over():
 			return false
+		case questioned >= 0:
+			st.question(r.clients[questioned])
 		case releases >= 0: // first, so that the script does not take its client for a holder
 			r.apply(due[releases])
 		case condition():
@@ -178,12 +197,12 @@ func (st *Stage) dueSteps() (due []step) {
 		can := func(a action) bool { return st.run.can(step{client: c.Index, action: a}) }
 		var next action
 		switch {
-		case c.Crashed:
-		case !link.cutAt.IsZero():
-			if !link.hasExpired && time.Since(link.cutAt) >= st.timeout {
+		case c.Crashed, st.run.downtime.isOn:
+		case c.IsCut:
+			if !link.expiresAt.IsZero() && !time.Now().Before(link.expiresAt) {
 				next = expire
 			}
-		case can(release) && c.Stale && c.Told: // an application stops its work when it learns of the expiry
+		case can(release) && st.knowsOfLoss(c): // an application then stops its work
 			next = release
 		case time.Since(c.activeTime) < link.delay:
 		case can(deliver):
@@ -206,7 +225,7 @@ func (st *Stage) take(s step) {
 	c := r.clients[s.client]
 	switch m := c.next(); {
 	case s.action == expire:
-		link.hasExpired = true
+		link.expiresAt = time.Time{}
 	case s.action != serve:
 	case link.drop != nil && m.Class == trace.Request && (link.drop.Operation == "" || link.drop.Operation == m.Op.String()):
 		s.op = m.Op
@@ -228,8 +247,8 @@ func (st *Stage) take(s step) {
 // Settled reports whether no message is in flight, and no client is likely to send one soon.
 func (st *Stage) Settled() bool {
 	return !slices.ContainsFunc(st.run.clients, func(c *client) bool {
-		isReachable := !c.Crashed && st.links[c.Index].cutAt.IsZero()
-		hasMessage := c.awaitsReply() || c.held(trace.Notice) > 0
-		return isReachable && (hasMessage || st.run.reacting(c))
+		hasMessage := !c.IsCut && (c.awaitsReply() || c.held(trace.Notice) > 0)
+		isAboutToRelease := c.In(trace.Holding) && c.Stale && c.Told
+		return !c.Crashed && (hasMessage || isAboutToRelease || st.run.reacting(c))
 	})
 }

@@ -20,6 +20,12 @@ type Trial struct {
 	Failure []string // the lines that describe what is wrong, or nil
 	Doubt   string   // why the run has not shown that the lock passes, or ""
 
+	// Signature is the same for two failures that have the same symptom, stacks and fix. It is "" if their causes may still differ.
+	// Synopsis holds the lines that tell such failures apart.
+	Signature string
+	Synopsis  []string
+
+	IsStaged  bool     // the lock has been in the situation of the run's case
 	Notes     []string // on how the clients wait
 	TimedOut  bool     // an acquire has given up after the timeout that it was given
 	Outlasted bool     // a call was still retrying at the end of a burst
@@ -37,40 +43,66 @@ func (s *Suite) describe(r *run, v *judge.Violation) *Trial {
 	case v != nil:
 		f := newFinding(&confirmation{result: &r.result}, v)
 		t.Trace = f.Told
-		t.Failure = f.testFailure()
+		t.Synopsis = f.synopsis(s.options.Terms)
+		t.Failure = slices.Concat(t.Synopsis, f.details(s.options.Terms))
+		t.Signature = f.signature()
 	default:
-		t.Doubt = r.abandoned
+		t.Doubt = s.options.Terms.apply(r.abandoned)
 		t.Notes = waitingNotes(r.verdict.Notes)
 	}
 	return t
 }
 
 // noteProbe records how far the clean run of a probe has got. t is nil if the run was not that of a probe.
-func (trial *Trial) noteProbe(t *tour, r *run) {
+func (s *Suite) noteProbe(trial *Trial, t *tour, r *run) {
 	switch {
 	case t == nil || trial.Doubt != "":
 	case !t.fired:
-		trial.Doubt = "the run did not reach " + t.probe.site.String()
+		trial.Doubt = "the run did not reach " + s.options.Terms.apply(t.probe.site.String())
 	case t.probe.action == burst:
 		trial.Outlasted = !r.verdict.RetriesUsedUp
 	}
 }
 
-// testFailure returns the lines of a finding in a Go test.
-func (cv *ConfirmedViolation) testFailure() []string {
-	title, words := cv.Title(), english.For("gotest")
-	lines := []string{strings.ToUpper(title[:1]) + title[1:] + "."}
-	lines = append(lines, faultLines(cv.Steps, cv.Source)...)
-	lines = append(lines, explainIn(words, cv.violation)...)
+// synopsis returns the first lines of a finding in a Go test: its title and its faults.
+func (cv *ConfirmedViolation) synopsis(terms Terms) []string {
+	title := terms.apply(englishTitle(cv.violation))
+	return append([]string{strings.ToUpper(title[:1]) + title[1:] + "."}, faultLines(cv.Steps, cv.Source)...)
+}
+
+// details returns the other lines.
+func (cv *ConfirmedViolation) details(terms Terms) (lines []string) {
+	words := english.For("gotest") // these name no flag of the command
+	for _, r := range cv.violation.Reasons {
+		lines = append(lines, terms.apply(explainReason(words, r), displayLine(r.Text), r.Path, story.ShortName(r.Path)))
+	}
 	source := cv.Source.about(cv.violation.Clients())
-	lines = slices.Concat(lines, source.LastRequests(), source.Listing())
+	lines = append(lines, source.LastRequests()...)
+	for _, st := range source.Stacks {
+		lines = append(lines, terms.apply(english.T("where."+st.Kind, "who", st.Client)))
+		lines = append(lines, listFrames(st.Frames)...)
+	}
 	if fix := fixIn(words, cv.violation); fix != "" {
-		lines = append(lines, "Fix: "+fix)
+		lines = append(lines, "Fix: "+terms.apply(fix))
 	}
 	if example := cv.Example(); example != "" {
 		lines = append(lines, "To learn about this bug:", "    lockstep "+example)
 	}
 	return lines
+}
+
+// signature returns the value of [Trial.Signature].
+func (cv *ConfirmedViolation) signature() string {
+	var stacks []string
+	for _, st := range cv.Source.about(cv.violation.Clients()).Stacks {
+		stacks = append(stacks, fmt.Sprint(st.Kind, st.Frames))
+	}
+	fix := fixKey(cv.violation)
+	if stacks == nil && fix == "" {
+		return ""
+	}
+	slices.Sort(stacks)
+	return fmt.Sprint(cv.violation.Symptom, fix, slices.Compact(stacks))
 }
 
 // about returns the part of a source that concerns some clients.
@@ -89,11 +121,14 @@ func faultLines(t *trace.Trace, source Source) (lines []string) {
 	transcript := slices.Collect(story.Counterexample(t))
 	cursor := t.Cursor()
 	for e, ok := cursor.Next(); ok; e, ok = cursor.Next() {
-		if e.Kind != trace.Fault {
+		if e.Kind != trace.Fault || e.Fault.IsRecovery() {
 			continue
 		}
 		client := t.Name(e.Node)
 		text := "Fault: " + fault.Fault{Kind: e.Fault, Node: client}.String()
+		if e.Node == t.Server() {
+			text = "Fault: an outage of all servers"
+		}
 		isHit := func(l story.Line) bool { return l.At >= e.At && l.Node == client && l.Arrow == "→" }
 		if i := slices.IndexFunc(transcript, isHit); e.Fault.IsDrop() && i >= 0 {
 			text += ", at " + transcript[i].Text

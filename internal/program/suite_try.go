@@ -31,7 +31,8 @@ func (s *Suite) Try(ctx context.Context, c Situation, clients int, seed uint64) 
 	}
 	if v == nil && r.halted == nil {
 		trial := s.describe(r, nil)
-		trial.noteProbe(st.tour, r)
+		trial.IsStaged = r.steps.has(stagingActions[c])
+		s.noteProbe(trial, st.tour, r)
 		return trial, nil
 	}
 	if err := s.checkIndependence(ctx); err != nil {
@@ -102,7 +103,7 @@ func (s *Suite) confirm(ctx context.Context, suspect *run, v *judge.Violation, i
 		return s.describe(suspect, v), nil
 	}
 	trial := s.describe(suspect, nil)
-	trial.Doubt = "a possible violation did not recur: " + englishTitle(v)
+	trial.Doubt = "a possible violation did not recur: " + s.options.Terms.apply(englishTitle(v))
 	return trial, nil
 }
 

@@ -37,14 +37,15 @@ const (
 
 // A pace holds the waiting times of a run.
 type pace struct {
-	grace      time.Duration // silence after which a client that has set a watch is assumed to wait
-	quiet      ticks         // silence after which the run continues without any other client
-	patience   ticks         // time without progress after which the run has stalled
-	mayPoll    bool          // allow for a lock that polls at an unknown interval
-	racing     bool          // the schedule ends a call with a timeout, whose time Lockstep must not use up
-	alone      bool          // there is only one client
-	firstCall  time.Duration // for which that client waits before it acquires the lock
-	showOutput bool          // each client has its own process, whose output belongs in the trace
+	grace          time.Duration // silence after which a client that has set a watch is assumed to wait
+	quiet          ticks         // silence after which the run continues without any other client
+	patience       ticks         // time without progress after which the run has stalled
+	mayPoll        bool          // allow for a lock that polls at an unknown interval
+	racing         bool          // the schedule ends a call with a timeout, whose time Lockstep must not use up
+	alone          bool          // there is only one client
+	firstCall      time.Duration // for which that client waits before it acquires the lock
+	sessionTimeout time.Duration // that the clients are told, or 0 for that of the server
+	showOutput     bool          // each client has its own process, whose output belongs in the trace
 }
 
 func (ch *checker) searchPace() pace {
@@ -65,10 +66,10 @@ func (ch *checker) confirmPace() pace {
 
 func (o *Options) timeout() time.Duration { return cmp.Or(o.GiveUp, defaultTimeout) }
 
-// observeSilence records that a client has sent a request after a silence. The backoffs that a burst causes say nothing about
+// observeSilence records that a client has sent a request after a silence. The backoffs that failed retries cause say nothing about
 // the lock's usual sleeps, and would slow down every other run.
 func (r *run) observeSilence(t ticks) {
-	if r.hasBurst {
+	if r.mayBackOff {
 		r.longestBackoff = max(r.longestBackoff, t)
 	} else {
 		r.observeSleep(t)
@@ -93,11 +94,12 @@ func (r *run) observeWait(c *client) {
 	}
 }
 
-// observeDelay records that Lockstep is about to deliver a reply for which an acquire has had to wait. It uses real time too.
+// observeDelay records that Lockstep is about to deliver a reply for which a call has had to wait. It uses real time too.
 // A client that repeats a request has already had its answer.
 func (r *run) observeDelay(c *client) {
 	isFirstAnswer := c.held(trace.Reply) > 0 && c.repeats == 0
-	if delay := time.Since(c.activeTime); c.In(trace.Acquiring) && isFirstAnswer && delay > shortestWait {
+	isInCall := c.In(trace.Acquiring) || c.In(trace.Releasing)
+	if delay := time.Since(c.activeTime); isInCall && isFirstAnswer && delay > shortestWait {
 		r.observe(c, judge.Event{Kind: judge.Delayed, Took: delay})
 	}
 }
@@ -165,6 +167,8 @@ func (r *run) reacting(c *client) bool {
 	idleAfterFault := c.Excused && !c.Active() && !c.Crashed
 	holdsAfterFault := c.Excused && c.In(trace.Holding)
 	switch {
+	case r.isOffline(c):
+		return time.Since(c.activeTime) < noticeTime
 	case c.awaitsReply():
 		return false
 	case c.reconnecting, mayOpenSession:
@@ -278,8 +282,11 @@ func (r *run) patienceFor(c *client) ticks {
 	case c.reconnecting:
 		limit = full
 	}
-	if r.hasBurst { // the next backoff may be longer than any so far, also for a cleanup in the background
+	if r.mayBackOff { // the next backoff may be longer than any so far, also for a cleanup in the background
 		limit = max(limit, full+sleepFactor*r.longestBackoff)
+	}
+	if r.mayBackOff && c.reconnecting { // a library doubles its pause after each attempt that fails
+		limit = max(limit, toTicks(2*outageTime))
 	}
 	if c.Timed {
 		limit += toTicks(r.timeout())
@@ -295,7 +302,10 @@ func (r *run) canProgress(c *client) bool {
 
 // stalled reports whether the run has made no progress for too long, although no client holds the lock.
 func (r *run) stalled() bool {
-	opening := r.clients[len(r.clients)-1].Phase == trace.NotStarted
+	if r.recovery.isHeldBack || r.downtime.isOn {
+		return false
+	}
+	opening := r.clients[len(r.clients)-1].opensAlone()
 	if !opening && slices.ContainsFunc(r.clients, r.canProgress) {
 		return false
 	}
@@ -315,7 +325,7 @@ func (r *run) isDone() bool {
 		willAcquire := !c.Crashed && c.rounds > 0
 		return c.Active() || willAcquire || r.mayRetry(c)
 	}
-	if slices.ContainsFunc(r.clients, hasWork) {
+	if slices.ContainsFunc(r.clients, hasWork) || r.recovery.isHeldBack || r.downtime.isOn {
 		return false
 	}
 	if len(r.layout.Claims) == 0 { // the claims are guesses, so they may be meant to stay

@@ -17,8 +17,9 @@ func TestOmittedFaultsAreNamed(t *testing.T) {
 	}{
 		"default":    {Options{}, nil},
 		"all faults": {Options{AllFaults: true}, nil},
-		"a budget":   {Options{Budget: &faultbudget.Budget{faultbudget.Crash: 1, faultbudget.LostReply: 2}}, []string{"expiry", "lost-connection", "lost-request"}},
-		"a schedule": {Options{Schedule: mustParse(t, "1o,1a,1D")}, []string{"crash", "expiry", "lost-reply", "lost-request"}},
+		"a budget": {Options{Budget: &faultbudget.Budget{faultbudget.Crash: 1, faultbudget.LostReply: 2}},
+			[]string{"delete", "expiry", "lost-connection", "lost-request", "outage", "partition"}},
+		"a schedule": {Options{Schedule: mustParse(t, "1o,1a,1D,1U")}, []string{"crash", "delete", "expiry", "lost-reply", "lost-request", "partition"}},
 	} {
 		out := &CheckResult{options: c.options}
 		if got := slices.Sorted(slices.Values(out.Report(nil, nil).Report.NotTried)); !slices.Equal(got, c.want) {

@@ -178,7 +178,7 @@ func TestVerdicts(t *testing.T) {
 			}
 		}
 		for _, c := range out.Cases() {
-			if fails := slices.Contains([]string{"timeout", "crash", "lost-reply", "expiry"}, c.Name); fails != (c.Verdict == checkreport.Fail) || fails && c.Clean || c.Name == "no-faults" && !c.Clean {
+			if fails := slices.Contains([]string{"timeout", "crash", "lost-reply", "expiry", "outage", "delete"}, c.Name); fails != (c.Verdict == checkreport.Fail) || fails && c.Clean || c.Name == "no-faults" && !c.Clean {
 				t.Errorf("the case %s has the verdict %s: %s", c.Name, c.Verdict, c.Summary)
 			}
 		}

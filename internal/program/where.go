@@ -4,6 +4,7 @@ import (
 	"go/token"
 	"maps"
 	"slices"
+	"strings"
 
 	"lockstep/internal/analysis/story"
 	"lockstep/internal/program/judge"
@@ -32,7 +33,7 @@ type SourceRequest struct {
 // A SourceStack is a stack of a client at the end of the counterexample.
 type SourceStack struct {
 	Client string  `json:"client"`
-	Kind   string  `json:"kind"` // "blocked", "thread", "error", "cause" or "exit"
+	Kind   string  `json:"kind"` // "blocked", "thread", "error", "cause", "exit" or "outage"
 	Frames []Frame `json:"frames"`
 }
 
@@ -40,6 +41,8 @@ type SourceStack struct {
 type locations struct {
 	served []servedRequest
 	stacks []SourceStack
+
+	offline map[int][]stack // by client, those of a call that has begun during an outage
 }
 
 type servedRequest struct {
@@ -72,7 +75,7 @@ func (l *locations) add(q servedRequest) {
 		}
 		// ensure_path sends several requests, and go-zookeeper's methods, which are exported, have no asynchronous form.
 		method := previous.frames[0].clientMethod()
-		trusted := method == "ensure_path" || token.IsExported(method)
+		trusted := method == "ensure_path" || token.IsExported(method) || createsPath(previous.msg, q.msg)
 		if !trusted && previous.msg != q.msg && isSameCall(previous.frames, q.frames) {
 			l.served[i].unsure = true
 			q.unsure = true
@@ -80,6 +83,12 @@ func (l *locations) add(q servedRequest) {
 		break
 	}
 	l.served = append(l.served, q)
+}
+
+// createsPath reports whether two requests create a znode and one of its ancestors, as one call of kazoo's create does with makepath.
+func createsPath(a, b trace.Msg) bool {
+	areRelated := strings.HasPrefix(a.Path, b.Path+"/") || strings.HasPrefix(b.Path, a.Path+"/")
+	return a.Op == trace.Create && b.Op == trace.Create && areRelated
 }
 
 // isSameCall reports whether two senders are one call of the client library. The position inside the library's method
@@ -113,6 +122,19 @@ func (l *locations) lastPosition(c *client) string {
 	return displayLine(frames[0].String())
 }
 
+// locateOfflineCalls records where the calls are that have begun during an outage, because their requests reach no server.
+func (r *run) locateOfflineCalls() {
+	if !r.showOutput {
+		return
+	}
+	r.locations.offline = map[int][]stack{}
+	for _, c := range r.clients {
+		if c.Busy() && len(c.sent) == 0 {
+			r.locations.offline[c.Index] = labelled(c.process.where(r.ctx, c.id, r.Patience), "call")
+		}
+	}
+}
+
 // locateViolation records where each client has failed or is stuck at the end of a confirming replay or a Go test.
 func (r *run) locateViolation(v *judge.Violation) {
 	if !r.showOutput && r.host.local == nil {
@@ -120,7 +142,9 @@ func (r *run) locateViolation(v *judge.Violation) {
 	}
 	stalled := v.Timed && v.Property != judge.Exclusion
 	for _, c := range r.clients {
-		failed := slices.ContainsFunc(v.Reasons, func(why judge.Reason) bool { return why.Cause == judge.CallFailed && why.Who == c.Index })
+		has := func(cause judge.Cause) bool {
+			return slices.ContainsFunc(v.Reasons, func(why judge.Reason) bool { return why.Cause == cause && why.Who == c.Index })
+		}
 		add := func(kind string, s stack) {
 			if frames := userFrames(s.frames); frames != nil {
 				r.locations.stacks = append(r.locations.stacks, SourceStack{c.name, kind, frames})
@@ -132,10 +156,15 @@ func (r *run) locateViolation(v *judge.Violation) {
 				kind = "cause"
 			}
 		}
+		if stacks := r.locations.offline[c.Index]; stacks != nil && has(judge.LeftBehind) {
+			add("outage", stacks[0])
+		}
 		switch exit := c.process.exitStacks(); {
 		case exit != nil:
 			addRaised("exit", exit)
-		case failed:
+		case r.host.local != nil && (has(judge.HoldsInPartition) || has(judge.StillHolds)):
+			add("holds", stack{frames: r.host.local.processes[c.Index].holdsFrames()})
+		case has(judge.CallFailed):
 			addRaised("error", c.process.where(r.ctx, c.id, r.Patience))
 		case c.Busy() && stalled:
 			stacks := c.process.where(r.ctx, c.id, r.Patience)

@@ -34,12 +34,9 @@ func describeProperty(p judge.Property) string {
 func clientName(index int) string { return fmt.Sprint("c", index+1) }
 
 // explain returns the reasons of a violation as sentences in English.
-func explain(v *judge.Violation) []string { return explainIn(english, v) }
-
-// explainIn is like explain, but takes the messages. Those for "gotest" name no flag of the command.
-func explainIn(messages i18n.Messages, v *judge.Violation) (sentences []string) {
+func explain(v *judge.Violation) (sentences []string) {
 	for _, r := range v.Reasons {
-		sentences = append(sentences, explainReason(messages, r))
+		sentences = append(sentences, explainReason(english, r))
 	}
 	return sentences
 }
@@ -62,6 +59,11 @@ var topics = map[judge.Symptom]struct{ lesson, chapter string }{
 	judge.Misordered:     {"sorted-by-name", "queue"},
 	judge.NoRecheck:      {"predecessor-died", "races"},
 	judge.ExpiredWaiter:  {"session-expiry", "losing"},
+	judge.RemovedWaiter:  {"predecessor-died", "races"},
+	judge.HoldsWhileCut:  {"silent-partition", "losing"},
+	judge.OwnDeletion:    {"session-expiry", "losing"},
+	judge.VanishedChild:  {"gone-before-watch", "races"},
+	judge.CreateRace:     {"gone-before-watch", "races"},
 	judge.KeepsHolding:   {"session-expiry", "losing"},
 	judge.DroppedSession: {"", "losing"},
 	judge.StaleState:     {"", "failures"},
@@ -86,6 +88,10 @@ var triggerTable = []struct {
 	{judge.AfterLongHold, "long-hold", "failures"},
 	{judge.AfterHighSequence, "high-sequence", "queue"},
 	{judge.AfterBurst, "burst", "failures"},
+	{judge.AfterOutage, "outage", "failures"},
+	{judge.AfterPartition, "partition", "losing"},
+	{judge.AfterRemoval, "delete", "races"},
+	{judge.AtJointStart, "joint-start", "races"},
 	{judge.AfterSweep, "sweep", ""}, // only the lesson "kinds" teaches containers
 }
 
@@ -102,8 +108,8 @@ func englishTitle(v *judge.Violation) string {
 
 // isPartOfCause reports whether a trigger belongs in the title of a symptom.
 func isPartOfCause(trigger judge.Triggers, symptom judge.Symptom) bool {
-	if symptom == judge.Failure {
-		return trigger == judge.AfterHighSequence || trigger == judge.AfterSweep // neither is a fault, which would excuse an error
+	if symptom == judge.Failure { // these are not faults, which would excuse an error
+		return trigger&(judge.AfterHighSequence|judge.AfterSweep|judge.AtJointStart) != 0
 	}
 	return !symptom.Specific()
 }
@@ -112,7 +118,7 @@ func isPartOfCause(trigger judge.Triggers, symptom judge.Symptom) bool {
 func (cv *ConfirmedViolation) Title() string { return i18n.Text(englishTitle(cv.violation)) }
 
 // Fix says how to repair the bug with any client library, or returns "" if that is unknown.
-func (cv *ConfirmedViolation) Fix() string { return i18n.Text(fixIn(english, cv.violation)) }
+func (cv *ConfirmedViolation) Fix() string { return fixIn(msg.All(), cv.violation) }
 
 // fixIn returns the fix of a violation in the words of messages, or "".
 func fixIn(messages i18n.Messages, v *judge.Violation) string {
@@ -138,6 +144,16 @@ func fixKey(v *judge.Violation) string {
 		return "fix.missed-deletion"
 	case judge.ExpiredWaiter:
 		return "fix.expired-waiter"
+	case judge.RemovedWaiter:
+		return "fix.deleted-waiter"
+	case judge.HoldsWhileCut:
+		return "fix.holds-in-partition"
+	case judge.OwnDeletion:
+		return "fix.own-delete"
+	case judge.VanishedChild:
+		return "fix.vanished-child"
+	case judge.CreateRace:
+		return "fix.create-race"
 	case judge.StaleState:
 		return "fix.stale-state"
 	case judge.DroppedSession:
@@ -152,6 +168,9 @@ func fixKey(v *judge.Violation) string {
 		if _, isRepeated := findReason(v, judge.DeletedAgain); isRepeated {
 			return "fix.repeated-delete"
 		}
+		if isLateDelete(v) {
+			return "fix.late-delete"
+		}
 	}
 	return ""
 }
@@ -162,14 +181,24 @@ func orphanFixKey(v *judge.Violation) string {
 	if _, sentNothing := findReason(v, judge.EmptyRelease); sentNothing {
 		return ""
 	}
+	if isCreatedInOpen(v) {
+		return "fix.created-in-open"
+	}
 	orphan, isLeft := findReason(v, judge.LeftBehind)
 	if !isLeft {
 		orphan, _ = findReason(v, judge.OwnZnode)
 	}
 	const circumstances = judge.AfterTimeout | judge.AfterLongHold | judge.AfterHighSequence | judge.AfterSweep | judge.AfterBurst
 	fault := v.Triggers &^ circumstances
+	if fault == judge.AfterOutage && !isLeft { // the call has outlasted the outage, but does not know its znode
+		fault = judge.AfterLostCreate
+	}
 	inQueue := lockname.IsSequential(orphan.Path)
 	switch {
+	case fault == judge.AfterOutage && inQueue:
+		return "fix.outage"
+	case fault == judge.AfterOutage:
+		return "fix.outage-plain"
 	case fault == judge.AfterLostCreate && inQueue:
 		return "fix.lost-create"
 	case fault == judge.AfterLostCreate:
@@ -184,6 +213,18 @@ func orphanFixKey(v *judge.Violation) string {
 		return "fix.timeout"
 	}
 	return ""
+}
+
+// isCreatedInOpen reports whether a violation is a znode of a client that has never asked for the lock.
+func isCreatedInOpen(v *judge.Violation) bool {
+	_, found := findReason(v, judge.CreatedInOpen)
+	return found
+}
+
+// isLateDelete reports whether a violation is the release of a holder that had lost the lock.
+func isLateDelete(v *judge.Violation) bool {
+	_, found := findReason(v, judge.ReleasedLate)
+	return found
 }
 
 // findReason returns the first reason of a violation that has a cause.
@@ -202,6 +243,9 @@ func (cv *ConfirmedViolation) Chapter() string {
 	if chapter != "" && v.Symptom != judge.Theft {
 		return chapter
 	}
+	if isCreatedInOpen(v) {
+		return topics[judge.SelfWait].chapter
+	}
 	if v.Symptom == judge.TwoHolders && v.Triggers == judge.AfterCrash {
 		return topics[judge.NoRecheck].chapter // a crashed client holds nothing, so its departure has misled a waiter
 	}
@@ -216,6 +260,12 @@ func (cv *ConfirmedViolation) Chapter() string {
 // Lesson returns the name of the lesson that shows the bug, or "".
 func (cv *ConfirmedViolation) Lesson() string {
 	switch v := cv.violation; {
+	case isCreatedInOpen(v):
+		return "queue"
+	case v.Triggers&judge.AfterOutage != 0 && !v.Symptom.Specific():
+		return "leader-failover"
+	case isLateDelete(v):
+		return "after-expiry"
 	case v.Symptom == judge.Orphan && v.Triggers == judge.AfterLossInAcquire:
 		return "second-try"
 	case v.Symptom == judge.Orphan && v.Triggers&judge.AfterTimeout != 0:

@@ -58,6 +58,11 @@ func TestFixes(t *testing.T) {
 		{judge.SelfWait, 0, own(plain), ""},
 		{judge.Theft, judge.AfterLossInRelease, []judge.Reason{{Cause: judge.DeletedAgain}}, "name of its own"},
 		{judge.Theft, 0, []judge.Reason{{Cause: judge.DeletedHolders}}, ""},
+		{judge.Theft, judge.AfterPartition, []judge.Reason{{Cause: judge.ReleasedLate}}, "after an expiry"},
+		{judge.Orphan, judge.AfterOutage, left(sequential), "Repeat the delete until the server answers"},
+		{judge.Orphan, judge.AfterOutage | judge.AfterTimeout, left(plain), "still owns the znode"},
+		{judge.Orphan, judge.AfterOutage, own(sequential), "Put a unique prefix"},
+		{judge.Orphan, 0, []judge.Reason{{Cause: judge.CreatedInOpen}}, "Create the znode in acquire"},
 		{judge.TwoHolders, 0, nil, ""},
 	} {
 		f := &ConfirmedViolation{violation: &judge.Violation{Symptom: c.symptom, Triggers: c.triggers, Reasons: c.reasons}}
@@ -73,9 +78,24 @@ func TestFixes(t *testing.T) {
 
 func TestReasonsForGoTestsNameNoFlag(t *testing.T) {
 	for _, cause := range judgeConstants(t, "Cause") {
-		v := &judge.Violation{Reasons: []judge.Reason{{Cause: judge.Cause(cause)}}}
-		if got := explainIn(english.For("gotest"), v)[0]; strings.Contains(got, "--") || strings.Contains(got, "adapter") {
+		got := explainReason(english.For("gotest"), judge.Reason{Cause: judge.Cause(cause)})
+		if strings.Contains(got, "--") || strings.Contains(got, "adapter") {
 			t.Errorf("add because.%s@gotest in the place of %q", cause, got)
+		}
+	}
+}
+
+func TestTermsReplaceOnlyLockstepsWords(t *testing.T) {
+	terms := Terms{Acquire: "Lock", Release: "Unlock", Thread: "goroutine"}
+	for message, want := range map[string]string{
+		"release failed on c1: “cannot release”":      "Unlock failed on c1: “cannot release”",
+		"an acquire with a timeout":                   "a call of Lock with a timeout",
+		"An earlier release had failed":               "An earlier call of Unlock had failed",
+		"a client cannot acquire the lock":            "a client cannot acquire the lock",
+		"c1 left /acquire/a behind in another thread": "c1 left /acquire/a behind in another goroutine",
+	} {
+		if got := terms.apply(message, "", "cannot release", "/acquire/a"); got != want {
+			t.Errorf("got %q, want %q", got, want)
 		}
 	}
 }

@@ -20,7 +20,8 @@ import (
 
 // A Backend chooses the servers on which a test runs. Create one with [Fake], [Ensemble] or [Servers].
 type Backend struct {
-	open func(t *testing.T, ttl bool) (servers, error)
+	open   func(t *testing.T, ttl bool) (servers, error)
+	isFake bool
 }
 
 // A servers value gives each run of a test its servers.
@@ -35,7 +36,7 @@ func Fake() Backend { return fakeWithLimit(fakeRealTimeLimit) }
 
 // fakeWithLimit returns the fake, on which the lock may run for the given real time without blocking.
 func fakeWithLimit(realTime time.Duration) Backend {
-	return Backend{func(t *testing.T, ttl bool) (servers, error) {
+	return Backend{isFake: true, open: func(t *testing.T, ttl bool) (servers, error) {
 		return servers{newWorld: fakeWorlds(realTime, ttl), virtual: newVirtualTime(t, realTime)}, nil
 	}}
 }
@@ -44,7 +45,7 @@ func fakeWithLimit(realTime time.Duration) Backend {
 // n is 1. The test fails if ZooKeeper is not installed; see docs/real-servers.md.
 func Ensemble(n int) Backend {
 	const tick = 500 * time.Millisecond // an expiry is rounded up to a tick
-	return Backend{func(t *testing.T, ttl bool) (servers, error) {
+	return Backend{open: func(t *testing.T, ttl bool) (servers, error) {
 		if n < 1 {
 			return servers{}, fmt.Errorf("Ensemble(%d): an ensemble needs at least 1 server", n)
 		}
@@ -64,7 +65,7 @@ func Ensemble(n int) Backend {
 // Servers runs a test on existing servers, given as host:port addresses or as one connection string such as "zk1:2181,zk2:2181/test".
 // Each run works under a temporary znode, and removes it. Faults affect only the test's own clients.
 func Servers(addrs ...string) Backend {
-	return Backend{func(t *testing.T, _ bool) (servers, error) {
+	return Backend{open: func(t *testing.T, _ bool) (servers, error) {
 		list, parent, _ := strings.Cut(strings.Join(addrs, ","), "/")
 		hosts := strings.Split(list, ",")
 		if slices.Contains(hosts, "") || !zk.ValidPath("/"+parent) {

@@ -13,8 +13,9 @@ import (
 
 // A Mutex is one client's handle on an exclusive lock that uses go-zookeeper.
 //
-// If it has the method Holds() bool, a holder that returns false has stepped down, and another client may enter. If it has the
-// method Close() or Close() error, that is called when a run has ended.
+// If it has the method Holds() bool, a holder that returns false has stepped down, and another client may enter. A holder that is
+// cut off must step down within a session timeout after that. If the lock has the method Close() or Close() error, that is called
+// when a run has ended.
 type Mutex interface {
 	// Lock blocks until the client holds the lock. After a fault, or when ctx or its own deadline ends, it may return an error
 	// instead, but must not leave a znode behind. Unlock is not called after an error. In the case [Timeout], ctx also ends as
@@ -41,8 +42,9 @@ func TestDial[L Mutex](t *testing.T, on Backend, newLock func(addrs []string, di
 	newSuite(t, on, dialSubject(newLock), options).runCases(t)
 }
 
-// ScriptConn is like [Script], for the lock of a [TestConn]. The test is skipped if the script pauses or restarts a client, or
-// injects a fault into a server. The session of a crashed client expires at once.
+// ScriptConn is like [Script], for the lock of a [TestConn]. The faults "crash zk" and "restart zk" begin and end an outage of all
+// servers, which the sessions survive. The test fails if the script pauses or restarts a client, or injects another fault into a
+// server. The session of a crashed client expires at once.
 func ScriptConn[L Mutex](t *testing.T, on Backend, newLock func(conn *gozk.Conn, path string) L, script func(r *Run), options ...Option) {
 	t.Helper()
 	newSuite(t, on, connSubject(newLock), options).runStagedScript(t, script)
@@ -68,7 +70,7 @@ func dialSubject[L Mutex](newLock func([]string, gozk.Dialer, string) (L, error)
 		}
 		return callsOf(m), nil
 	}
-	return subject{open: open}
+	return subject{open: open, terms: program.Terms{Acquire: "Lock", Release: "Unlock", Thread: "goroutine"}}
 }
 
 func connSubject[L Mutex](newLock func(*gozk.Conn, string) L) subject {
@@ -98,7 +100,7 @@ type stepper interface{ Holds() bool }
 
 // callsOf returns the calls that a lock has.
 func callsOf(m Mutex) *program.Lock {
-	calls := &program.Lock{Acquire: m.Lock, Release: m.Unlock, HasTimeout: true}
+	calls := &program.Lock{Acquire: m.Lock, Release: m.Unlock, HasTimeout: true, Value: m}
 	if s, ok := m.(stepper); ok {
 		calls.Holds = s.Holds
 	}

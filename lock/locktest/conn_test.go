@@ -50,18 +50,25 @@ func TestCorrectMutexesPassEveryCase(t *testing.T) {
 	for _, sample := range tier.Sample(t, 1, golocks.Correct, "correct") {
 		results := locktest.ConnResults(t, locktest.Fake(), sample.New)
 		for _, c := range locktest.AllCases() {
-			t.Run(sample.Name+"/"+string(c), func(t *testing.T) { mustPass(t, results(c)) })
+			t.Run(sample.Name+"/"+string(c), func(t *testing.T) {
+				if c == locktest.Delete && sample.Name == "single" {
+					mustMatch(t, results(c).SkipReason, "a waiter has no znode")
+				} else {
+					mustPass(t, results(c))
+				}
+			})
 		}
 	}
 }
 
 func TestMistakenMutexesFail(t *testing.T) {
 	tier.Slow(t)
+	inGoTerms := strings.NewReplacer("an acquire", "a call of Lock", "acquire", "Lock", "release", "Unlock")
 	for _, sample := range golocks.Mistaken {
 		t.Run(sample.Name, func(t *testing.T) {
 			want := golocks.Findings[sample.Name]
 			result := locktest.ConnResults(t, locktest.Fake(), sample.New)(locktest.Case(want.Case))
-			checkFailure(t, result, `(?s)`+regexp.QuoteMeta(want.Words))
+			checkFailure(t, result, `(?s)`+regexp.QuoteMeta(inGoTerms.Replace(want.Words)))
 			mustMatch(t, result.Failure, `golocks/\w+\.go:\d+`)
 		})
 	}
@@ -70,7 +77,7 @@ func TestMistakenMutexesFail(t *testing.T) {
 func TestLibraryLockLeavesOrphan(t *testing.T) {
 	results := locktest.ConnResults(t, locktest.Fake(), newLibraryLock)
 	mustPass(t, results(locktest.Contention))
-	checkFailure(t, results(locktest.LostRequest), `An orphaned znode stays in the way after a connection loss in acquire`)
+	checkFailure(t, results(locktest.LostRequest), `An orphaned znode stays in the way after a connection loss in Lock`)
 }
 
 func TestDroppedSessionNeedsHolds(t *testing.T) {
@@ -83,12 +90,12 @@ func TestOnlySecondRoundRequiresReuse(t *testing.T) {
 	results := locktest.ConnResults(t, locktest.Fake(), newSingleUse)
 	mustPass(t, results(locktest.Contention))
 	mustPass(t, results(locktest.HolderCrash))
-	checkFailure(t, results(locktest.SecondRound), "acquire failed")
+	checkFailure(t, results(locktest.SecondRound), "Lock failed")
 }
 
 func TestConstructorErrors(t *testing.T) {
 	failing := func([]string, gozk.Dialer, string) (*skittish, error) { return nil, errNoConfig }
-	checkFailure(t, locktest.DialResults(t, locktest.Fake(), failing)(locktest.Contention), "open failed on c1: “no configuration”")
+	checkFailure(t, locktest.DialResults(t, locktest.Fake(), failing)(locktest.Contention), "The constructor failed on c1: “no configuration”")
 
 	panicking := func(*gozk.Conn, string) *skittish { panic(errNoConfig) }
 	result := locktest.ConnResults(t, locktest.Fake(), panicking)(locktest.Contention)
@@ -165,7 +172,7 @@ func TestEveryRunRepeats(t *testing.T) {
 
 func TestPassSaysWhatWasNotTried(t *testing.T) {
 	got := locktest.NotTried(t, newLibraryLock, locktest.Skip(locktest.Burst), locktest.Seeds(1))
-	mustMatch(t, got, `^Not tried: Burst; .*giving up when the context ends.*a server outage.*\.$`)
+	mustMatch(t, got, `^Not tried: Burst; Timeout; .*an outage longer than the session timeout.*\.$`)
 }
 
 func TestMutexPassesOnAfterPartition(t *testing.T) {
@@ -180,7 +187,7 @@ func TestMutexPassesOnAfterPartition(t *testing.T) {
 }
 
 func TestScriptOfMutexMayEndDuringFault(t *testing.T) {
-	faults := []string{"cut c1", "cut c2", "crash c1", "expire c1", "expire c2", "disconnect c1", "delay c2 by 50ms", "drop reply c1"}
+	faults := []string{"cut c1", "cut c2", "crash c1", "expire c1", "expire c2", "disconnect c1", "delay c2 by 50ms", "drop reply c1", "crash zk"}
 	for _, fault := range faults {
 		for _, duration := range []time.Duration{0, 3 * time.Second, 10 * time.Second} {
 			t.Run(fault+" for "+duration.String(), func(t *testing.T) {
@@ -214,15 +221,13 @@ func TestScriptFailuresOfMutex(t *testing.T) {
 	}
 }
 
-func TestScriptOfMutexSkipsWhatItCannotStage(t *testing.T) {
-	for _, fault := range []string{"pause c1", "crash zk"} {
+func TestScriptOfMutexFailsIfItCannotBeStaged(t *testing.T) {
+	for _, fault := range []string{"pause c1", "restart c1", "crash zk1", "pause zk"} {
 		result := locktest.ScriptConnResult(t, locktest.Fake(), repaired.New, func(r *locktest.Run, _ *locktest.Result) {
 			r.Start("c1")
 			r.Inject(fault)
 		}, locktest.Seeds(1))
-		if result.Failed() || !strings.Contains(result.SkipReason, fault+": ") {
-			t.Errorf("%s: got the failure %q and the reason to skip %q", fault, result.Failure, result.SkipReason)
-		}
+		checkFailure(t, result, "^"+fault+": a script cannot ")
 	}
 }
 

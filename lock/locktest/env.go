@@ -33,13 +33,13 @@ func envSubject[L Lock](newLock func(lock.Env, zk.Client, string) L) subject {
 	open := func(connector program.Connector) (*program.Lock, error) {
 		c := &envClient{Connector: connector, newLock: construct}
 		c.openSession()
-		calls := &program.Lock{Acquire: c.acquire, Release: c.release, Close: c.close}
+		calls := &program.Lock{Acquire: c.acquire, Release: c.release, Close: c.close, Value: c.lock}
 		if _, ok := c.lock.(stepper); ok {
 			calls.Holds = c.holds
 		}
 		return calls, nil
 	}
-	return subject{open: open, parent: lockPath, newEnvLock: construct}
+	return subject{open: open, newEnvLock: construct, terms: program.Terms{Acquire: "Acquire", Release: "Release", Thread: "goroutine"}}
 }
 
 // openSession opens a session, and calls the lock's constructor in it.

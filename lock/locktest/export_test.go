@@ -102,3 +102,10 @@ func ScriptConnResult[L Mutex](t *testing.T, on Backend, newLock func(*gozk.Conn
 	newSuite(t, on, connSubject(newLock), options).runStagedScript(result, func(r *Run) { script(r, result) })
 	return result
 }
+
+// ScriptDialResult is like ScriptDial, but returns the result instead of failing t.
+func ScriptDialResult[L Mutex](t *testing.T, on Backend, newLock func([]string, gozk.Dialer, string) (L, error), script func(*Run), options ...Option) *Result {
+	result := &Result{T: t}
+	newSuite(t, on, dialSubject(newLock), options).runStagedScript(result, script)
+	return result
+}

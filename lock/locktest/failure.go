@@ -29,10 +29,17 @@ type failure struct {
 	isOverdue bool // see [testrun.Run]
 }
 
-// problemsOf returns the lines that say what is wrong with a trial, or nil if nothing is.
-func (s *suite) problemsOf(trial *program.Trial) []string {
+// problemsOf returns the lines that say what is wrong with a trial of a test, or nil if nothing is. It does not repeat the details
+// of an earlier failure.
+func (s *suite) problemsOf(test string, trial *program.Trial) []string {
 	if line := relativePathProblem(trial.Trace); line != "" {
 		return []string{line}
+	}
+	if earlier, isKnown := s.reported[trial.Signature]; isKnown {
+		return append(slices.Clone(trial.Synopsis), fmt.Sprintf("The details are as in %s.", earlier))
+	}
+	if trial.Signature != "" {
+		s.reported[trial.Signature] = test
 	}
 	if trial.Failure != nil && hasRejectedTTL(trial.Trace) {
 		return slices.Concat([]string{s.ttlProblem()}, trial.Failure)

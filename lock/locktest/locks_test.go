@@ -14,33 +14,34 @@ import (
 type mistake string
 
 const (
-	noMistake        mistake = ""
-	watchesItself    mistake = "watches its own znode"
-	watchesName      mistake = "watches a name instead of a path"
-	listsOnce        mistake = "does not list again after a wakeup"
-	ignoresMissing   mistake = "ignores that exists found nothing"
-	persistent       mistake = "creates a persistent znode"
-	sortsByName      mistake = "sorts by name with a prefix"
-	dereferencesNil  mistake = "dereferences nil"
-	neverDeletes     mistake = "never deletes its znode"
-	createsAgain     mistake = "creates again after a lost reply"
-	givesUp          mistake = "does not retry after a lost reply"
-	entersOnExpiry   mistake = "enters after its expiry"
-	spinsOnExpiry    mistake = "retries at once after its expiry"
-	pollsOnExpiry    mistake = "retries forever after its expiry"
-	returnsError     mistake = "returns an error"
-	startsLate       mistake = "pauses before its first request"
-	keepsName        mistake = "keeps its name for the second round"
-	blocksOnChannel  mistake = "blocks on a channel"
-	sleepsInRealTime mistake = "calls time.Sleep"
-	deletesOnce      mistake = "does not repeat its delete"
-	staysHeld        mistake = "counts as held after a failed release"
-	failsOnFreeLock  mistake = "returns the error of its create if the lock was free"
-	cleansUpOnce     mistake = "does not repeat the delete after its deadline"
-	usesGoStatement  mistake = "calls its client from a go statement"
-	addsZnodes       mistake = "adds a znode on each try"
-	pollsItself      mistake = "polls its own znode every millisecond"
-	usesTTL          mistake = "creates a TTL znode"
+	noMistake            mistake = ""
+	watchesItself        mistake = "watches its own znode"
+	watchesName          mistake = "watches a name instead of a path"
+	listsOnce            mistake = "does not list again after a wakeup"
+	ignoresMissing       mistake = "ignores that exists found nothing"
+	persistent           mistake = "creates a persistent znode"
+	sortsByName          mistake = "sorts by name with a prefix"
+	dereferencesNil      mistake = "dereferences nil"
+	neverDeletes         mistake = "never deletes its znode"
+	createsAgain         mistake = "creates again after a lost reply"
+	givesUp              mistake = "does not retry after a lost reply"
+	entersOnExpiry       mistake = "enters after its expiry"
+	spinsOnExpiry        mistake = "retries at once after its expiry"
+	pollsOnExpiry        mistake = "retries forever after its expiry"
+	returnsError         mistake = "returns an error"
+	startsLate           mistake = "pauses before its first request"
+	keepsName            mistake = "keeps its name for the second round"
+	blocksOnChannel      mistake = "blocks on a channel"
+	sleepsInRealTime     mistake = "calls time.Sleep"
+	deletesOnce          mistake = "does not repeat its delete"
+	staysHeld            mistake = "counts as held after a failed release"
+	failsOnFreeLock      mistake = "returns the error of its create if the lock was free"
+	cleansUpOnce         mistake = "does not repeat the delete after its deadline"
+	usesGoStatement      mistake = "calls its client from a go statement"
+	addsZnodes           mistake = "adds a znode on each try"
+	pollsItself          mistake = "polls its own znode every millisecond"
+	usesTTL              mistake = "creates a TTL znode"
+	takesMissingForFirst mistake = "takes a missing znode of its own for the first place"
 
 	hasDeadline mistake = "gives up after 5 s" // which is no mistake
 )
@@ -169,7 +170,10 @@ func (q *flawedQueue) awaitTurn() error {
 		}
 		slices.SortFunc(names, strings.Compare)
 		place := slices.Index(names, q.own)
-		if place == 0 {
+		if place < 0 && q.mistake != takesMissingForFirst {
+			return errors.New("the znode was deleted")
+		}
+		if place <= 0 {
 			return nil
 		}
 		watched := names[place-1]

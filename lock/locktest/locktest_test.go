@@ -44,23 +44,24 @@ var mistakes = []struct {
 	{persistent, locktest.HolderCrash, `A persistent znode outlives its session`},
 	{sortsByName, locktest.Contention, `sort differently by name and by sequence number`},
 	{dereferencesNil, locktest.Contention, `has stopped: panic: .* nil pointer dereference\n  locks_test.go:\d+ .*awaitTurn`},
-	{neverDeletes, locktest.Contention, `release returned without sending a request`},
+	{neverDeletes, locktest.Contention, `Release returned without sending a request`},
 	{createsAgain, locktest.LostReply, `after a lost reply to create.\nFault: drop reply c2, at create .* \(locks_test.go:\d+\)`},
 	{givesUp, locktest.LostReply, `c2 left /lock/n-0+1 behind`},
 	{entersOnExpiry, locktest.SessionExpiry, `session had expired, but Acquire returned nil\nFault: expire c`},
 	{spinsOnExpiry, locktest.SessionExpiry, `possible infinite loop.*\n  locks_test.go:\d+`},
 	{pollsOnExpiry, locktest.SessionExpiry, `A call never returns after a session expires`},
-	{returnsError, locktest.Contention, `acquire failed on c\d: “out of luck`},
-	{keepsName, locktest.SecondRound, `acquire succeeded without sending a request`},
+	{returnsError, locktest.Contention, `Acquire failed on c\d: “out of luck`},
+	{keepsName, locktest.SecondRound, `Acquire succeeded without sending a request`},
 
 	{deletesOnce, locktest.LostRequest, `Fault: drop request c1, at delete(?s:.*)Fix: After a connection loss, repeat the delete`},
-	{staysHeld, locktest.LostReply, `An earlier release had failed(?s:.*)already held`},
+	{staysHeld, locktest.LostReply, `An earlier call of Release had failed(?s:.*)already held`},
 	{failsOnFreeLock, locktest.LostReply, `Fault: drop reply c1, at create(?s:.*)c1 left /lock/n-0+ behind`},
 	{cleansUpOnce, locktest.Timeout, `Fault: drop request c2, at delete(?s:.*)c2 left /lock/n-0+1 behind`},
 	{usesGoStatement, locktest.Contention, `use env.Go instead of a go statement\n  locks_test.go:\d+`},
 	{addsZnodes, locktest.Contention, `orphaned znode`},
 	{pollsItself, locktest.Contention, `does not return(?s:.*)locks_test.go:\d+`},
 	{usesTTL, locktest.Contention, `rejected a TTL znode.* pass locktest.TTL\(\)`},
+	{takesMissingForFirst, locktest.Delete, `An operator deleted n-1 while c2 waited(?s:.*)locks_test.go:\d+(?s:.*)Fix: .*own znode(?s:.*)play `},
 }
 
 func TestMistakesFail(t *testing.T) {

@@ -71,13 +71,19 @@ func (r *Run) isInCall(client string) bool {
 // runUntil reports whether the condition holds within the limit. It ends the run at a violation, so that the trace ends there too.
 func (r *Run) runUntil(condition func() bool, limit time.Duration) bool {
 	isViolated := false
+	start := r.world.Trace().End()
 	holds, err := r.world.runUntil(func() bool {
 		isViolated = isViolated || r.isOver()
-		return isViolated || r.misuse.Load() != nil || condition()
+		_, mustAsk := r.dueQuestion()
+		return isViolated || mustAsk || r.misuse.Load() != nil || condition()
 	}, limit)
 	r.check(err)
 	if isViolated || r.isOver() {
 		panic(endOfRun{})
+	}
+	if q, isDue := r.dueQuestion(); isDue {
+		r.ask(q)
+		return r.runUntil(condition, max(0, limit-time.Duration(r.world.Trace().End()-start)))
 	}
 	return holds
 }
@@ -121,7 +127,7 @@ func (r *Run) beginAcquire(client string) {
 
 // awaitAcquire waits until the trace shows that a client has called Acquire. On real servers, it must connect first.
 func (r *Run) awaitAcquire(client string) {
-	r.await(client+" to call Acquire", func() bool { return !r.isIn(client, trace.NotStarted) && !r.isIn(client, trace.Idle) })
+	r.await(client+" to call "+r.suite.terms.Acquire, func() bool { return !r.isIn(client, trace.NotStarted) && !r.isIn(client, trace.Idle) })
 }
 
 func (r *Run) beginRelease(client string) {
@@ -129,13 +135,16 @@ func (r *Run) beginRelease(client string) {
 		r.stop("Cannot have %s release the lock: it %s.", client, r.activity(client))
 	}
 	r.check(r.world.Order(client, releaseOrder))
-	r.await(client+" to call Release", func() bool { return !r.holds(client) })
+	r.await(client+" to call "+r.suite.terms.Release, func() bool { return !r.holds(client) })
 }
 
 func (r *Run) inject(f fault.Fault) { r.check(r.world.Inject(f)) }
 
 // endFaults ends the faults that would keep a client waiting through no fault of the lock.
 func (r *Run) endFaults() {
+	if r.offersHolds.Load() && slices.ContainsFunc(r.clients, r.isCutOff) {
+		r.Sleep(r.world.Timing().Timeout + r.world.Timing().Tick) // so that a holder with a successor is asked
+	}
 	t := r.world.Trace()
 	for n, node := range t.Nodes {
 		switch health := r.state().Procs[n].Health; {

@@ -80,11 +80,30 @@ func (s *suite) perform(t reporter, r *Run, seed uint64, script func(*Run)) (pas
 // runStagedScript runs a script on a lock that uses go-zookeeper, once for each seed, until a run fails.
 func (s *suite) runStagedScript(t reporter, script func(*Run)) {
 	t.Helper()
-	if !s.prepare(t) {
-		return
+	var doubt string
+	var hasExited bool
+	if isInBubble() {
+		outsideBubble(func() { doubt, hasExited = s.stageSeeds(unbubbled{t}, script) })
+	} else {
+		doubt, hasExited = s.stageSeeds(t, script)
 	}
-	hadFailed, hasExited := t.Failed(), false
-	_, doubt := s.runSeeds(t, s.scriptSeeds(), 1, func(seed uint64) (*program.Trial, error) {
+	if hasExited {
+		runtime.Goexit() // as t.Fatal and t.Skip would have done on the test's own goroutine
+	}
+	if doubt != "" {
+		t.Skip(doubt)
+	}
+}
+
+// stageSeeds does the work of runStagedScript. It returns why some run has not shown that the lock passes, and whether the script
+// has ended its goroutine.
+func (s *suite) stageSeeds(t reporter, script func(*Run)) (doubt string, hasExited bool) {
+	t.Helper()
+	if !s.prepare(t) {
+		return "", false
+	}
+	hadFailed := t.Failed()
+	_, doubt = s.runSeeds(t, s.scriptSeeds(), 1, func(seed uint64) (*program.Trial, error) {
 		if hasExited { // the script has skipped the test
 			return nil, errScriptExited
 		}
@@ -95,12 +114,7 @@ func (s *suite) runStagedScript(t reporter, script func(*Run)) {
 		}
 		return trial, err
 	})
-	if hasExited {
-		runtime.Goexit() // as t.Fatal and t.Skip would have done on the test's own goroutine
-	}
-	if doubt != "" {
-		t.Skip(doubt)
-	}
+	return doubt, hasExited
 }
 
 var errScriptExited = errors.New("the script has ended the test")
@@ -124,8 +138,6 @@ func (s *suite) stage(t reporter, seed uint64, script func(*Run)) (_ *program.Tr
 	}
 	switch {
 	case trial.Failure != nil:
-	case errors.Is(r.err, program.ErrCannotStage):
-		trial.Doubt = r.err.Error()
 	case r.err != nil:
 		trial.Failure = []string{r.err.Error()}
 	case r.impasse != "":

@@ -31,14 +31,14 @@ func (r *Run) runClient(p process) {
 		}
 	}
 	wireclient.Guard(p, p.ZK(), noteMisuse, func(env lock.Env, client zk.Client) {
-		useRepeatedly(p, r.suite.newEnvLock(observedEnv{env, &r.waits}, client, lockPath))
+		r.useRepeatedly(p, r.suite.newEnvLock(observedEnv{env, &r.waits}, client, lockPath))
 	})
 }
 
 // useRepeatedly uses the lock at once, and again at each order to acquire it.
-func useRepeatedly(p process, l Lock) {
+func (r *Run) useRepeatedly(p process, l Lock) {
 	for {
-		if err := useOnce(p, l); err != nil {
+		if err := r.useOnce(p, l); err != nil {
 			p.Phase(trace.Failed, trace.Hold{}, printableLine(err.Error()))
 			return
 		}
@@ -48,7 +48,7 @@ func useRepeatedly(p process, l Lock) {
 }
 
 // useOnce acquires the lock, holds it until the order to release or the end of the session, and releases it.
-func useOnce(p process, l Lock) error {
+func (r *Run) useOnce(p process, l Lock) error {
 	hold := trace.Hold{Lock: lockPath}
 	p.Phase(trace.Acquiring, hold, "")
 	if err := l.Acquire(); err != nil {
@@ -58,7 +58,7 @@ func useOnce(p process, l Lock) error {
 		p.Halt(errAcquiredWithoutSession)
 	}
 	p.Phase(trace.Holding, hold, "Acquire has returned")
-	p.Wait(p.Order(releaseOrder), p.ZK().Lost())
+	r.awaitRelease(p, l)
 	p.Phase(trace.Releasing, hold, "")
 	return l.Release()
 }

@@ -24,6 +24,9 @@ func (r *Run) problems() []string {
 	if r.err != nil {
 		return r.errorLines()
 	}
+	if r.falseBelief != nil {
+		return r.falseBelief
+	}
 	t := r.world.Trace()
 	if line := relativePathProblem(t); line != "" {
 		return []string{line}
@@ -110,9 +113,9 @@ func (r *Run) activity(client string) string {
 	case p.Phase == trace.NotStarted:
 		return "has not started"
 	case p.Phase == trace.Acquiring:
-		text = "is in Acquire" + r.waitClause(client)
+		text = "is in " + r.suite.terms.Acquire + r.waitClause(client)
 	case p.Phase == trace.Releasing:
-		text = "is in Release" + r.waitClause(client)
+		text = "is in " + r.suite.terms.Release + r.waitClause(client)
 	case p.Phase == trace.Holding:
 		text = "holds the lock"
 	case p.Phase == trace.Failed:

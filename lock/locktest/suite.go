@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"testing"
 
 	"lockstep/internal/program"
@@ -39,7 +40,7 @@ type reporter interface {
 // A subject is the lock under test.
 type subject struct {
 	open       program.Opener
-	parent     string                                 // a znode that exists before each run, or ""
+	terms      program.Terms
 	newEnvLock func(lock.Env, zk.Client, string) Lock // nil for a lock that uses go-zookeeper
 }
 
@@ -54,17 +55,20 @@ type suite struct {
 	hasLearned bool
 	stopReason string // why no further case runs, or ""
 	untried    untried
+	reported   map[string]string // the name of the first test that has failed with each [program.Trial.Signature]
 }
 
 func newSuite(t *testing.T, on Backend, l subject, options []Option) *suite {
 	t.Helper()
-	s := &suite{clients: defaultClients, subject: l}
+	s := &suite{clients: defaultClients, subject: l, reported: map[string]string{}}
 	for _, option := range options {
 		option(&s.settings)
 	}
 	switch {
 	case on.open == nil:
 		t.Fatal("locktest: the backend must come from Fake, Ensemble or Servers")
+	case isInBubble() && !on.isFake:
+		t.Fatal("locktest: real servers need real time, so call this outside synctest.Test")
 	case s.clients < 2:
 		t.Fatalf("locktest: Clients(%d): a lock needs at least 2 clients", s.clients)
 	case s.seeds < 0:
@@ -78,7 +82,9 @@ func newSuite(t *testing.T, on Backend, l subject, options []Option) *suite {
 	s.untried.hasContext = l.newEnvLock == nil
 	s.trials = program.NewSuite(program.SuiteOptions{
 		Open:      l.open,
-		Parent:    l.parent,
+		Path:      lockPath,
+		HasParent: l.newEnvLock != nil,
+		Terms:     l.terms,
 		TTL:       s.ttl,
 		Once:      slices.Contains(s.skipped, SecondRound),
 		Virtual:   s.virtual,
@@ -90,6 +96,9 @@ func newSuite(t *testing.T, on Backend, l subject, options []Option) *suite {
 // runCases runs each case as a subtest.
 func (s *suite) runCases(t *testing.T) {
 	t.Helper()
+	if isInBubble() {
+		t.Fatal("locktest: call this outside synctest.Test, which allows no subtests; the cases have their own virtual time")
+	}
 	for _, c := range cases {
 		t.Run(string(c.name), func(t *testing.T) {
 			t.Helper()
@@ -112,13 +121,8 @@ func (s *suite) runCase(t reporter, c builtinCase) {
 		return
 	}
 	seeds, clients := s.trials.Seeds(c.situation), 0
-	switch {
-	case seeds > 0:
-	case c.name == Timeout:
-		s.skip(t, c.name, "Acquire takes no context, and has not given up during a long hold")
-		return
-	default:
-		s.skip(t, c.name, "the lock has sent no request at which to inject this fault")
+	if seeds == 0 {
+		s.skip(t, c.name, s.whyNotStaged(c.name))
 		return
 	}
 	if s.isVirtual {
@@ -127,8 +131,13 @@ func (s *suite) runCase(t reporter, c builtinCase) {
 	if c.name == Contention {
 		clients = s.clients
 	}
+	var isStaged atomic.Bool
 	passed, doubt := s.runSeeds(t, s.seedList(seeds), maxOverlap, func(seed uint64) (*program.Trial, error) {
-		return s.trials.Try(t.Context(), c.situation, clients, seed)
+		trial, err := s.trials.Try(t.Context(), c.situation, clients, seed)
+		if err == nil && trial.IsStaged {
+			isStaged.Store(true)
+		}
+		return trial, err
 	})
 	switch {
 	case !passed && (c.name == Contention || c.name == SecondRound):
@@ -136,6 +145,8 @@ func (s *suite) runCase(t reporter, c builtinCase) {
 	case !passed:
 	case doubt != "":
 		s.skip(t, c.name, doubt)
+	case !isStaged.Load():
+		s.skip(t, c.name, s.whyNotStaged(c.name))
 	case c.name == Contention:
 		s.reportCost(t)
 	}
@@ -154,6 +165,9 @@ func (s *suite) prepare(t reporter) bool {
 	if s.stopReason != "" {
 		t.Skip("not run, because " + s.stopReason)
 		return false
+	}
+	if !s.hasLearned && s.isVirtual && s.newEnvLock == nil {
+		s.trials.WarmUp(t.Context())
 	}
 	for !s.hasLearned {
 		err := s.trials.Learn(t.Context())
@@ -196,7 +210,7 @@ func (s *suite) runSeeds(t reporter, seeds []uint64, overlap int, try func(seed 
 			continue
 		}
 		for i, trial := range trials {
-			if problems := s.problemsOf(trial); problems != nil {
+			if problems := s.problemsOf(t.Name(), trial); problems != nil {
 				t.Error(s.describeFailure(t.Name(), failure{lines: problems, seed: batch[i], trace: trial.Trace, timing: trialTiming}))
 				return false, ""
 			}

@@ -31,7 +31,7 @@ func (u *untried) String() string {
 	if u.outlasted {
 		all = append(all, "the end of the lock's retries")
 	}
-	all = append(all, "two faults in one run", "a server outage or failover", "a silent partition", "a paused or restarted client",
-		"an operator's delete", "fencing")
+	all = append(all, "two faults in one run", "an outage longer than the session timeout", "a failover",
+		"a paused or restarted client", "an operator's delete of the holder's znode", "fencing")
 	return "Not tried: " + strings.Join(all, "; ") + "."
 }

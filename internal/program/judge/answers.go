@@ -42,7 +42,11 @@ func (c *Client) mayReportTimeout(e Event) bool {
 
 // reportsTimeout reports whether the error of a call can be the lock's way to give up, and says that it is.
 func (c *Client) reportsTimeout(e Event) bool {
-	return c.mayReportTimeout(e) && timeoutWords.MatchString(znodePath.ReplaceAllString(e.Text, " "))
+	return c.mayReportTimeout(e) && mentionsTimeout(e.Text)
+}
+
+func mentionsTimeout(errorText string) bool {
+	return timeoutWords.MatchString(znodePath.ReplaceAllString(errorText, " "))
 }
 
 // givesUp reports whether the error of a call is the lock's own timeout. After a short wait, the error must say so.
@@ -137,6 +141,7 @@ func (s *State) checkError(c *Client, e Event) {
 	acquiring := c.Phase == trace.Acquiring
 	mayFail := c.mayFail()
 	mayBeTimeout := c.mayReportTimeout(e) && !s.answersRefusal(c)
+	foundExisting := c.foundExisting
 	c.failure = Reason{Cause: CallFailed, Who: c.Index, Phase: c.Phase, Text: e.Text}
 	s.setPhase(c, trace.Failed)
 	if mayFail {
@@ -154,12 +159,31 @@ func (s *State) checkError(c *Client, e Event) {
 	case acquiring && c.wait.lostParent():
 		v.Symptom = DeletedParent
 		v.Reasons = append(v.Reasons, c.becauseOf(ParentDeleted, c.wait.refusal.deleter, c.wait.refusal.path))
+	case acquiring && v.Symptom == Failure && c.wait.lostChild():
+		v.Symptom = VanishedChild
+		v.Reasons = append(v.Reasons, c.because(ChildVanished, c.wait.refusal.path))
+	case foundExisting != nil:
+		v.Symptom = CreateRace
+		v.Reasons = append(v.Reasons, *foundExisting)
 	case mayBeTimeout && c.contended && !c.woken:
 		v.Reasons = append(v.Reasons, c.because(MayBeTimeout, ""))
 	case c.Fault != 0 && v.Symptom == Failure: // c is not excused, so the fault came before this acquire
 		v.Reasons = append(v.Reasons, c.because(HadRecovered, ""))
 	}
 	s.report(v)
+}
+
+// existingParent returns a reason if request m of c, which has just been served, is the create of a znode that another client
+// has created to stay, such as the parent of the queue. Otherwise it returns nil.
+func (s *State) existingParent(c *Client, m trace.Msg) *Reason {
+	z := s.znodes[m.Path]
+	if m.Op != trace.Create || m.Append || z == nil {
+		return nil
+	}
+	if z.isClaim || z.owner == nil || z.owner == c {
+		return nil
+	}
+	return new(c.becauseOf(CreatedFirst, z.owner, m.Path))
 }
 
 // MayHaveKeptLock reports whether the release of c has failed and may have left the lock taken.
@@ -171,11 +195,26 @@ func (s *State) MayHaveKeptLock(c *Client) bool {
 // IsAssumedToExit reports whether c may have kept the lock after a fault that a release cannot be required to overcome. One
 // retry overcomes a single loss, but any number of retries can run out.
 func (s *State) IsAssumedToExit(c *Client) bool {
-	return s.MayHaveKeptLock(c) && !c.hadOneLossInRelease()
+	return s.MayHaveKeptLock(c) && !c.mustCompleteRelease()
 }
 
-// hadOneLossInRelease reports whether the client's latest release has lost its connection exactly once, and not its session.
-func (c *Client) hadOneLossInRelease() bool { return c.releaseLosses == 1 && !c.Stale }
+// mustCompleteRelease reports whether the client's latest release has met only a fault that every production lock meets: one
+// lost connection, or a short outage. Its session has survived, and so has its znode.
+func (c *Client) mustCompleteRelease() bool {
+	isEveryday := c.releaseLosses == 1 || c.hadOutage
+	return isEveryday && !c.Stale
+}
+
+// WasCutShort reports whether the call of c that ends in e has run out of time while Lockstep delayed its recovery from a fault.
+// The call may then have abandoned its clean-up, through no fault of the lock.
+func (c *Client) WasCutShort(e Event) bool {
+	if e.Kind == Succeeded || !c.Excused {
+		return false
+	}
+	awaitsServer := e.Queued && e.Silence >= noticeable
+	isLate := c.recoveryDelay >= noticeable && e.Kind == Failed && mentionsTimeout(e.Text)
+	return awaitsServer || isLate
+}
 
 // noteAssumedExit records that the rest of the run depends on the exit of c, which the program has not shown.
 func (s *State) noteAssumedExit(c *Client) {
@@ -183,10 +222,10 @@ func (s *State) noteAssumedExit(c *Client) {
 	s.Notes.AssumedExit = cmp.Or(c.failure.Text, "error") // the program may have given no text
 }
 
-// checkExit checks the exit of a client's process. Many services exit when their session expires, and one that
-// cannot release the lock frees it that way.
+// checkExit checks the exit of a client's process. Many services exit when they lose their session, their znode or the
+// servers, and one that cannot release the lock frees it that way.
 func (s *State) checkExit(c *Client, e Event) {
-	if c.Expired || s.MayHaveKeptLock(c) {
+	if c.Expired || c.removedClaim != "" || c.hadOutage || c.IsCut || s.MayHaveKeptLock(c) {
 		return
 	}
 	exit := Reason{Cause: ProcessExited, Who: c.Index, Text: e.Text}
@@ -199,6 +238,11 @@ func (s *State) followsTimeout(symptom Symptom) bool {
 		return true
 	}
 	return s.gaveUp && symptom != Refusal
+}
+
+// isLeftoverOfOtherThan reports whether the violation is a znode that a client other than c has left behind.
+func (v *Violation) isLeftoverOfOtherThan(c *Client) bool {
+	return slices.ContainsFunc(v.Reasons, func(r Reason) bool { return r.Cause == LeftBehind && r.Who != c.Index })
 }
 
 // report records the first violation of the run, with the faults that have led to it.
@@ -214,7 +258,7 @@ func (s *State) report(v Violation) {
 		if c.carriedOn != nil {
 			v.Reasons = slices.Concat([]Reason{*c.carriedOn}, v.Reasons)
 		}
-		if c.retried != nil {
+		if c.retried != nil && !v.isLeftoverOfOtherThan(c) {
 			v.Reasons = append(v.Reasons, *c.retried)
 		}
 		if c.assumedExit {
@@ -228,5 +272,9 @@ func (s *State) report(v Violation) {
 		}
 	}
 	v.Reasons = slices.Concat(v.Reasons, s.swept)
+	isLeftover := slices.ContainsFunc(v.Reasons, func(r Reason) bool { return r.Cause == LeftBehind })
+	if s.triggers&AfterOutage != 0 && isLeftover {
+		v.Reasons = append(v.Reasons, Reason{Cause: SessionsSurvived})
+	}
 	s.Violation = &v
 }

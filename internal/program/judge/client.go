@@ -17,7 +17,11 @@ type Client struct {
 	Told     bool   // it has reconnected since the latest expiry, and so knows of it
 	WaitsOn  string // the znode that its last request watches, until a notification is delivered
 	HadBurst bool   // it has lost requests in a row, so its library may have given up on a cleanup
+	IsCut    bool   // a partition separates it from the servers
 	Attempt
+
+	isOffline bool // an outage or a partition keeps its requests from the servers, so the record lacks them
+	hadOutage bool // an outage has interrupted this acquire, hold or release
 
 	round, session int // numbers of the acquires and sessions so far
 	repeats        int // see [Event]
@@ -30,6 +34,7 @@ type Client struct {
 	carriedOn      *Reason    // the failed release after which it has called acquire again, or nil
 	retried        *Reason    // the failed acquire after which it has tried once more, or nil
 	exception      []string   // the output from the first exception in this call
+	foundExisting  *Reason    // why its latest request in this call, a create, was refused, or nil
 
 	watches     map[watch]bool // those that have not fired, and whether it still waits for each
 	strayNotice bool           // its undelivered notification comes from a watch that it has abandoned
@@ -60,6 +65,8 @@ type Attempt struct {
 	heldBackFor time.Duration // for which the lock was free, but Lockstep held some client's message back
 	restedFor   time.Duration // for which the lock was left alone before the call, if that is a last chance
 
+	recoveryDelay time.Duration // for which Lockstep has kept its call waiting for replies since a fault
+
 	silentFor time.Duration // since its latest request or notification, except while Lockstep holds a message back
 
 	acquireSent bool // its acquire has sent a request, which may have been lost
@@ -77,8 +84,9 @@ type Attempt struct {
 
 	attemptLosses lossCount // the part of Client.burstLosses that this attempt has lost
 
-	entry         entry  // once its acquire has succeeded
-	deletedInHold string // a claim of its own that it has deleted since then, before its release
+	entry         entry    // once its acquire has succeeded
+	deletedInHold []Reason // how it has deleted a claim of its own since then, before its release
+	removedClaim  string   // the claim that an operator has deleted during its acquire
 
 	connectionLosses int   // during the acquire and the hold
 	droppedSession   Cause // how its own code has given up a session during the hold, or ""
@@ -119,8 +127,17 @@ func (c *Client) mayFail() bool {
 }
 
 // mustKeepSession reports whether the client is to blame if its session lapses. A library resumes its session after one
-// broken connection, so a holder that does not has given the lock up, and must know that.
-func (c *Client) mustKeepSession() bool { return c.Holds() && c.connectionLosses <= 1 }
+// broken connection, so a holder that does not has given the lock up, and must know that. In an outage, it cannot tell whether
+// the session survives.
+func (c *Client) mustKeepSession() bool { return c.Holds() && c.connectionLosses <= 1 && !c.hadOutage }
+
+// noteDelay records that Lockstep has kept the client's call waiting for a reply.
+func (c *Client) noteDelay(d time.Duration) {
+	c.delay += d
+	if c.Excused {
+		c.recoveryDelay += d
+	}
+}
 
 // waitedForRival reports whether the client's acquire has blocked, slept or polled, and the lock may have been taken.
 func (c *Client) waitedForRival() bool { return c.contended && (c.waited || c.polled) }

@@ -3,10 +3,11 @@ package judge
 import "slices"
 
 // namesOther lists the causes whose reasons have a second client.
-var namesOther = []Cause{BothHold, FalseHolder, StillHolds, DeletedHolders, DeletedForeign, DeletedAgain, Watched}
+var namesOther = []Cause{BothHold, FalseHolder, StillHolds, HoldsInPartition, DeletedHolders, DeletedForeign, DeletedAgain, Watched,
+	CreatedFirst}
 
 // namesNoClient lists the causes whose reasons concern the whole run.
-var namesNoClient = []Cause{NoProgress, Stayed, Livelock, DeletePosition, ContainerDeleted}
+var namesNoClient = []Cause{NoProgress, Stayed, Livelock, DeletePosition, CreatePosition, ContainerDeleted, SessionsSurvived}
 
 // Clients returns the clients that the reasons of a violation name, in order.
 func (v *Violation) Clients() (clients []int) {

@@ -29,6 +29,8 @@ type refusal struct {
 	op      trace.Op
 	path    string  // of the deleted znode
 	deleter *Client // nil if the server has deleted it
+
+	wasListed bool // the call had listed the children of the znode's parent
 }
 
 // noteDeletion records who has deleted a znode. The deletion of an empty container is the server's.
@@ -53,6 +55,7 @@ func (s *State) advanceWait(c *Client, m trace.Msg) {
 	}
 	switch refused := s.refusalOf(m); {
 	case refused != nil && w.refusal == nil:
+		refused.wasListed = slices.Contains(w.requests, request{c.Index, trace.GetChildren, zk.Parent(refused.path)})
 		w.refusal = refused
 	case refused == nil && w.refusal.isOvercomeBy(m):
 		w.refusal = nil
@@ -90,6 +93,11 @@ func (r *refusal) isOvercomeBy(m trace.Msg) bool {
 // lostParent reports whether the call's create was refused because a client had deleted the parent.
 func (w *wait) lostParent() bool {
 	return w.refusal != nil && w.refusal.op == trace.Create && w.refusal.deleter != nil
+}
+
+// lostChild reports whether the call has listed a znode, which was deleted before the call read it.
+func (w *wait) lostChild() bool {
+	return w.refusal != nil && w.refusal.op == trace.Get && w.refusal.wasListed
 }
 
 // answersRefusal reports whether the error of c's acquire follows a request that the server has refused. A lock that polls

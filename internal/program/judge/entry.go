@@ -54,7 +54,7 @@ func (s *State) entryFlaw(c *Client, e Event) Cause {
 	return ""
 }
 
-// explainEntries returns what is wrong with the entry of c or with the entry or the hold of the client before it, or nil.
+// explainEntries returns what is wrong with the entry of c or with that of the client before it, or nil.
 func (s *State) explainEntries(c, holder *Client) []Reason {
 	switch {
 	case !s.acquireSent && c.entry.flaw == NoRequest:
@@ -65,8 +65,6 @@ func (s *State) explainEntries(c, holder *Client) []Reason {
 		return c.explainEntry()
 	case holder.entry.flaw != "" && !holder.entry.reusesClaim():
 		return holder.explainEntry()
-	case holder.deletedInHold != "" && !s.HasClaim(holder):
-		return []Reason{holder.because(DeletedOwn, holder.deletedInHold)}
 	}
 	return nil
 }

@@ -128,6 +128,8 @@ func (v *Violation) Explains(other *Violation) bool {
 		return v.errorKey == other.errorKey
 	case v.Symptom == StaleState && other.Symptom == Failure: // alone, the client's next release fails instead
 		return slices.ContainsFunc(other.Reasons, func(r Reason) bool { return r.Cause == CarriedOn })
+	case other.Symptom == RemovedWaiter && (v.Symptom == ExpiredWaiter || v.Symptom == NoRecheck):
+		return true // their fixes also look for the client's own znode
 	case v.Symptom == Misordered:
 		return other.order == ordersDiffer
 	case other.Symptom == Misordered:
@@ -141,7 +143,7 @@ func (v *Violation) Explains(other *Violation) bool {
 	if v.Symptom == Stuck && v.Triggers == AfterLossInAcquire && other.Triggers&AfterExpiry != 0 {
 		return true // an expiry also ends the connection
 	}
-	needsNoOtherFault := v.Triggers&^other.Triggers == 0
+	needsNoOtherFault := v.Triggers&^other.Triggers.withImplied() == 0
 	return v.Symptom.Specific() || needsNoOtherFault
 }
 

@@ -18,7 +18,8 @@ var (
 	plainKinds = map[string]Kind{"open": Open, "acquire": Acquire, "try": Try, "try-long": TryLong, "release": Release, "ok": Succeeded,
 		"timeout": TimedOut, "error": Failed, "unsupported": Unsupported, "connect": Connected, "notify": Notified, "wait": Waited,
 		"print": Printed, "exit": Exited, "crash": Crash, "expire": Expiry, "lapse": Lapse, "disconnect": Disconnect,
-		"burst": Burst, "hold": LongHold, "ten": HighSequence, "stall": Stalled, "finish": Finished}
+		"burst": Burst, "outage": Outage, "cut": Partition, "reachable": Reachable,
+		"hold": LongHold, "ten": HighSequence, "stall": Stalled, "finish": Finished}
 	operations = map[string]trace.Op{"create": trace.Create, "list": trace.GetChildren, "watch": trace.Exists,
 		"watch-list": trace.GetChildren, "get": trace.Get, "delete": trace.Delete,
 		"unwatch": trace.Other, "unwatch-all": trace.RemoveWatches}
@@ -49,7 +50,15 @@ func parse(t *testing.T, script string) *Record {
 		case "delete":
 			znode.Kind = Deleted
 			r.Events = append(r.Events, znode)
-			e.Kind, e.Msg = Served, request
+			e.Kind, e.Msg, e.Text = Served, request, ""
+		case "remove": // by an operator
+			r.Events = append(r.Events, Event{Kind: Removal, Client: e.Client, Path: path})
+			e = znode
+			e.Kind = Deleted
+		case "exists-already": // a plain create
+			e.Kind, e.Msg = Served, trace.Msg{Class: trace.Request, Op: trace.Create, Path: path}
+		case "start":
+			e.Kind, e.Together = Open, true
 		case "list", "watch", "watch-list", "get", "unwatch", "unwatch-all":
 			e.Kind, e.Msg = Served, request
 		case "loses", "changes":
@@ -122,6 +131,9 @@ const (
 	third    = queued + "3 acquire; 3 create c-2; 3 list /l; 3 watch b-1; "
 	released = queued + "1 release; 1 delete a-0; 1 ok; "
 	deposed  = queued + "1 expire; 1 loses a-0; 2 notify; 2 list /l; 2 ok; "
+
+	cutOff   = queued + "1 cut; 1 expire; 1 loses a-0; 2 notify; 2 list /l; 2 ok; "
+	bothWake = "1 release; 1 delete a-0; 1 ok; 2 list /l; 2 ok; 3 list /l; 3 ok"
 
 	handover      = released + "2 notify; 2 list /l; 2 ok; 2 release; 2 delete b-1; 2 ok; 1 finish"
 	wokenGivesUp  = released + "2 notify; 2 timeout"
@@ -238,7 +250,7 @@ var rules = []struct{ name, script, want string }{
 	{"an error after a long delay alone", delayedStart, "error error 0 [error]"},
 	{"an error after a notification", wokenFails, "error error 0 [error]"},
 	{"a deadline after a notification and another wait", third + "2 delete b-1; 3 notify; 3 list /l; 3 watch a-0; 3 error-late busy", ""},
-	{"an error after a refused request", third + "2 delete b-1; 3 get b-1; 3 delete c-2; 3 error-late NoNode", "error error 0 [error]"},
+	{"an error after a refused request", third + "2 delete b-1; 3 get b-1; 3 delete c-2; 3 error-late NoNode", "error vanished-child 0 [error child-vanished]"},
 	{"an error for a znode that exists", held + "2 acquire; 2 delayed 100ms; 2 refused a-0; 2 error NodeExists", "error error 0 [error]"},
 
 	{"a deleted parent", tidied + "2 delayed 100ms; 2 refused b-; 2 list /l; 2 error NoNode", "error deleted-parent 0 [error parent-deleted]"},
@@ -313,10 +325,10 @@ var rules = []struct{ name, script, want string }{
 		"exclusion ignored-failure 264 [unanswered both lost-in-a-row]"},
 	{"a success after a burst and a cleanup", held + "2 acquire; 2 create b-1; 2 burst; 2 lose-request list; 2 lose-request list; 2 delete b-1; 2 ok",
 		"exclusion ignored-failure 264 [no-znode both lost-in-a-row]"},
-	{"a holder that deletes its znode", held + "1 delete a-0; " + nextWins, "exclusion two-holders 0 [deleted-own false-holder]"},
+	{"a holder that deletes its znode", held + "1 delete a-0; " + nextWins, "exclusion own-delete 0 [deleted-own false-holder]"},
 	{"a holder that closes its session", held + "1 loses a-0; 1 close; " + nextWins, "exclusion dropped-session 0 [closed-in-hold false-holder]"},
 	{"a burst during the hold", held + "1 burst; 1 lose-request get; 1 lose-request get; 1 delete a-0; " + nextWins,
-		"exclusion two-holders 272 [deleted-own false-holder assumed-holder lost-in-a-row]"},
+		"exclusion own-delete 272 [deleted-own false-holder assumed-holder lost-in-a-row]"},
 	{"a burst in an earlier acquire", held + "2 acquire; 2 burst; 2 lose-request list; 2 lose-request list; 2 error ConnectionLoss; " +
 		"2 acquire; 2 create b-1; 2 delete b-1; 2 ok", "exclusion two-holders 264 [no-znode both lost-in-a-row]"},
 	{"a burst of one loss", held + "2 acquire; 2 burst; 2 lose-request list; 2 ok", "exclusion ignored-failure 8 [unanswered both]"},
@@ -330,6 +342,31 @@ var rules = []struct{ name, script, want string }{
 	{"a harmless znode after a burst", gaveUpInBurst + "1 stall", ""},
 	{"a blocking znode after a burst", gaveUpInBurst + "3 acquire; 3 create c-2; 3 list /l; 3 watch b-1; 1 stall",
 		"leftover orphan 264 [error left blocked lost-in-a-row]"},
+	{"a release that gives up in an outage", queued + "1 outage; 2 outage; 1 release; 1 error NoServer; 1 reachable; 2 reachable; 1 stall",
+		"leftover orphan 1024 [error left kept-session blocked sessions-survived]"},
+	{"a release that ends after an outage", held + "1 outage; 1 release; 1 error NoServer; 1 reachable; 1 delete a-0; 1 stall", ""},
+	{"an acquire that succeeds in an outage", held + "1 outage; 2 outage; 2 acquire; 2 ok", "exclusion ignored-failure 1024 [unanswered both assumed-holder]"},
+	{"an error after the recovery from an outage", "1 outage; 1 reachable; 1 reacquire; 1 error broken", "error error 1024 [error recovered]"},
+	{"a holder that gives its session up in an outage", queued + "1 outage; 1 reachable; 1 lapse; " + waiterWins, ""},
+	{"an exit in an outage", held + "1 outage; 1 exit status 1", ""},
+
+	{"a holder that is cut off", cutOff + "1 finish", ""},
+	{"one that still says yes in time", cutOff + "1 says yes yes -", ""},
+	{"one that still says yes too late", cutOff + "1 still-says yes yes -", "exclusion holds-in-partition 2048 [holds-in-partition]"},
+	{"one whose holds waits for the servers", cutOff + "1 still-says ? yes -", ""},
+	{"its late release", cutOff + "1 reachable; 1 connect; 1 release; 1 delete b-1; 1 ok; 1 finish",
+		"ownership foreign-delete 2048 [deleted released-late]"},
+
+	{"a waiter without its znode", third + "2 remove b-1; " + bothWake, "exclusion deleted-waiter 4096 [removed false-holder assumed-holder]"},
+	{"one that fails", third + "2 remove b-1; 2 error deleted", ""},
+	{"one that queues again", third + "2 remove b-1; 2 create b-3; " + bothWake, "exclusion two-holders 4096 [both assumed-holder]"},
+
+	{"a holder that has queued again and deletes its znode", "1 acquire; 1 lose-request list; 1 expire; 1 new-session; 1 create a-0; 1 list /l; " +
+		"1 ok; 1 delete a-0; " + nextWins, "exclusion own-delete 10 [deleted-own false-holder assumed-holder]"},
+	{"a znode from open", "4 open; 4 create d-0; 4 ok; 1 stall", "leftover orphan 0 [created-in-open]"},
+	{"a joint start", "4 start; 5 start; 4 persist /l; 5 exists-already /l; 5 error NodeExists", "error create-race 8192 [error created-first]"},
+	{"a later error in a joint start", "4 start; 5 start; 4 persist /l; 5 exists-already /l; 5 get /l; 5 error other", "error error 8192 [error]"},
+
 	{"an exit", held + "1 exit status 1", "exit exit 0 [exited]"},
 	{"an exit after an expiry", held + "1 expire; 1 exit status 1", ""},
 
@@ -562,7 +599,7 @@ func TestRecordsAreJudgedTogether(t *testing.T) {
 			[]string{"1 acquire; 1 create a-0; 1 idle 3s; 1 error-late broken", pastDeadline}, []string{"error error 0 [error]"}},
 		{"a lock with a deadline that fails on a deleted znode during a delay",
 			[]string{third + "3 delayed 2500ms; 2 delete b-1; 3 get b-1; 3 delete c-2; 3 error-late NoNode", pastDeadline},
-			[]string{"error error 0 [error]"}},
+			[]string{"error vanished-child 0 [error child-vanished]"}},
 		{"a lock that sleeps", []string{neverLooks, wakesUp}, nil},
 		{"a lock that sleeps, and polls a free lock", []string{pollsOn, wakesUp}, []string{"availability gives-up 0 [gave-up-in-stall]"}},
 		{"a waiter that succeeds only because its rival gives up",
@@ -621,6 +658,32 @@ func TestOrderOfRecordsDoesNotMatter(t *testing.T) {
 		shuffle(records)
 		if got, notes := summarize(records); !reflect.DeepEqual(got, want) || !reflect.DeepEqual(notes, wantNotes) {
 			t.Fatalf("got %+v and %+v, but in another order %+v and %+v", got, notes, want, wantNotes)
+		}
+	}
+}
+
+func TestCallsThatLockstepHasCutShort(t *testing.T) {
+	const lost = held + "1 release; 1 lose-request delete"
+	held := Event{Kind: Failed, Queued: true, Silence: time.Second, Text: "no answer"}
+	for _, c := range []struct {
+		name, script string
+		answer       Event
+		want         bool
+	}{
+		{"its retry is held back", lost, held, true},
+		{"its retry has only just been sent", lost, Event{Kind: Failed, Queued: true}, false},
+		{"it has given up by itself", lost, Event{Kind: Failed, Silence: time.Second}, false},
+		{"a late reply has used up its time", lost + "; 1 delayed 3s", Event{Kind: Failed, Text: "deadline exceeded"}, true},
+		{"it fails for another reason", lost + "; 1 delayed 3s", Event{Kind: Failed, Text: "no node"}, false},
+		{"it has had no fault", "1 acquire", held, false},
+	} {
+		r := parse(t, c.script)
+		s := NewState(r.Layout, Knowledge{})
+		for _, e := range r.Events {
+			s.Apply(e)
+		}
+		if got := s.Clients[0].WasCutShort(c.answer); got != c.want {
+			t.Errorf("%s: got %t, want %t", c.name, got, c.want)
 		}
 	}
 }

@@ -87,19 +87,23 @@ func (s *State) decideOverlap(o overlap, beliefs []Belief) (decided bool) {
 }
 
 // checkStaleHolder judges a client that still answers yes to "holds" long after its session has expired. That is a
-// violation if it has a successor and has been notified of the expiry.
+// violation if it has a successor, and has been notified of the expiry or has been cut off all that time.
 func (s *State) checkStaleHolder(c *Client, e Event) {
 	for _, o := range s.Clients {
 		isSuccessor := o.Holds() && e.Beliefs[o.Index] == Yes
-		if !isSuccessor {
-			continue
+		report := func(symptom Symptom, cause Cause) {
+			reason := Reason{Cause: cause, Who: c.Index, Other: o.Index, Time: e.Took}
+			s.report(Violation{Property: Exclusion, Symptom: symptom, Reasons: []Reason{reason}, Timed: true})
 		}
-		if !c.Told {
+		switch {
+		case !isSuccessor:
+		case c.Told:
+			report(KeepsHolding, StillHolds)
+		case c.IsCut:
+			report(HoldsWhileCut, HoldsInPartition)
+		default:
 			s.Notes.Untold = true
-			continue
 		}
-		reason := Reason{Cause: StillHolds, Who: c.Index, Other: o.Index, Time: e.Took}
-		s.report(Violation{Property: Exclusion, Symptom: KeepsHolding, Reasons: []Reason{reason}, Timed: true})
 	}
 }
 
@@ -140,15 +144,20 @@ func (s *State) diagnoseOverlap(c, holder *Client) (Symptom, []Reason) {
 	if s.lostClaimWithSession(holder) {
 		return DroppedSession, []Reason{holder.because(holder.droppedSession, "")}
 	}
+	if holder.deletedInHold != nil && !s.HasClaim(holder) {
+		return OwnDeletion, holder.deletedInHold
+	}
 	for _, o := range []*Client{c, holder} {
 		switch kind := s.mistakeOf(o); {
+		case o.removedClaim != "" && !o.entry.hasClaim():
+			return RemovedWaiter, []Reason{o.because(Removed, o.removedClaim)}
 		case kind == cause.StaleState:
 			return StaleState, []Reason{o.because(NoRequest, "")}
 		case kind == cause.IgnoredLoss:
 			return IgnoredLoss, []Reason{o.because(Unanswered, "")}
 		case o.entry.followsBurst && !s.MayHaveClaim(o): // its library has given up and cleaned up
 			return IgnoredLoss, []Reason{o.because(NoZnode, "")}
-		case kind == cause.ExpiredWaiter:
+		case kind == cause.ExpiredWaiter && !o.entry.hasClaim(): // otherwise it has queued again
 			return ExpiredWaiter, []Reason{o.because(ExpiredInAcquire, "")}
 		}
 	}
@@ -172,7 +181,7 @@ func (s *State) mistakeOf(c *Client) cause.Kind { return cause.OfEntry(s.acquire
 // has left the queue without ever holding the lock. If the lock is known to look again when it is notified, then its wait
 // has ended for another reason, such as a timeout at the same moment.
 func (s *State) mayHaveTrustedChange(c *Client) bool {
-	someoneLeft := s.triggers&(AfterCrash|AfterExpiry) != 0 || s.gaveUp
+	someoneLeft := s.triggers&(AfterCrash|AfterExpiry|AfterRemoval) != 0 || s.gaveUp
 	mayTrustNotification := c.foundNone || !s.known.Rechecks
 	return someoneLeft && mayTrustNotification
 }

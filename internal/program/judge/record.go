@@ -24,6 +24,10 @@ type Layout struct {
 	// Claims holds the [ClaimKey] of each znode that acquire creates and that is deleted by the end of release. Other
 	// znodes, such as parents and counters, are meant to stay.
 	Claims map[string]bool
+
+	// HasUniqueNames is set if each acquire gives its claim a name of its own, without a sequence number. Every child of Lock is
+	// then a claim.
+	HasUniqueNames bool
 }
 
 // PathPattern returns a path without the names that vary, such as those with an ID or a sequence number.
@@ -90,7 +94,8 @@ type Event struct {
 	Churn     bool            // the lock's znodes have changed since the run last made progress
 	Beliefs   []Belief        // by client
 
-	IsRetry bool // the acquire follows one that has failed, and the user has not required it to succeed
+	IsRetry  bool // the acquire follows one that has failed, and the user has not required it to succeed
+	Together bool // the requests of open are interleaved with those of the other clients
 
 	Partial    bool // an expiry ends only one of the client's sessions
 	KeepsWatch bool // that is not the session of its last request
@@ -133,10 +138,16 @@ const (
 	Disconnect
 	LostRequest
 	LostReply
-	Burst // the LostRequest events that follow in this call are meant to use up its retries
+	Burst     // the LostRequest events that follow in this call are meant to use up its retries
+	Outage    // no server can be reached, but the sessions survive; each client gets this event
+	Partition // nothing passes between the client and the servers, and its connection does not show that
+	Removal   // an operator is about to delete the claim at Path, with which the client waits
 	LongHold
 	Swept        // the server deletes the empty container at Path; Client is -1
 	HighSequence // sequence numbers start just below 10
+
+	// The outage or the partition of a client ends.
+	Reachable
 
 	// Lockstep observes the whole run.
 	Surveyed // the holders have answered "holds"; if Took is not 0, Client has had that long to step down
@@ -153,7 +164,9 @@ func (k Kind) countsAsFault() bool {
 }
 
 // isConnectionLoss reports whether the kind is a fault that ends a connection, but not its session.
-func (k Kind) isConnectionLoss() bool { return k == Disconnect || k == LostRequest || k == LostReply }
+func (k Kind) isConnectionLoss() bool {
+	return k == Disconnect || k == LostRequest || k == LostReply || k == Partition
+}
 
 // A Belief is a client's answer to the call "holds".
 type Belief uint8

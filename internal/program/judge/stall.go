@@ -105,7 +105,11 @@ func (s *State) findLeftover(busy []*Client) *Violation {
 		if z.unreleased {
 			v.Reasons = append(v.Reasons, owner.because(EmptyRelease, ""))
 		}
-		v.Reasons = append(v.Reasons, owner.because(LeftBehind, path))
+		if owner.round == 0 {
+			v.Reasons = append(v.Reasons, withPosition(owner.because(CreatedInOpen, path), CreatePosition, z.position)...)
+		} else {
+			v.Reasons = append(v.Reasons, owner.because(LeftBehind, path))
+		}
 		if s.MayHaveKeptLock(owner) && z.mode == trace.EphemeralZnode {
 			v.Reasons = append(v.Reasons, owner.because(KeptSession, ""))
 		}

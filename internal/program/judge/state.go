@@ -84,6 +84,9 @@ func (s *State) Apply(e Event) {
 	if e.Kind == Open {
 		s.Clients = append(s.Clients, &Client{Index: e.Client, watches: map[watch]bool{}})
 	}
+	if e.Together {
+		s.triggers |= AtJointStart
+	}
 	var c *Client
 	if e.Client >= 0 {
 		c = s.Clients[e.Client]
@@ -93,6 +96,7 @@ func (s *State) Apply(e Event) {
 		s.startAcquire(c, e)
 	case Release:
 		c.Timed = false
+		c.releaseSent = c.isOffline // the library may have failed its requests
 		s.setPhase(c, trace.Releasing)
 	case Succeeded, TimedOut, Failed, Unsupported:
 		s.answer(c, e)
@@ -105,15 +109,20 @@ func (s *State) Apply(e Event) {
 	case Waited:
 		c.waited = true
 	case Delayed:
-		c.delay += e.Took
+		c.noteDelay(e.Took)
 	case Printed:
 		c.noteOutput(e.Text)
 	case Exited:
 		s.checkExit(c, e)
 	case Created, Changed, Deleted:
 		s.changeZnode(c, e)
-	case Crash, Expiry, Lapse, Disconnect, LostRequest, LostReply:
+	case Crash, Expiry, Lapse, Disconnect, LostRequest, LostReply, Outage, Partition:
 		s.inject(c, e)
+	case Removal:
+		s.removeClaim(c, e)
+	case Reachable:
+		c.isOffline = false
+		c.IsCut = false
 	case Burst:
 		c.HadBurst = true
 		c.burst = losing
@@ -153,6 +162,8 @@ func (s *State) setPhase(c *Client, phase trace.ProcPhase) {
 	c.Phase = phase
 	c.WaitsOn = ""
 	c.exception = nil
+	c.foundExisting = nil
+	c.recoveryDelay = 0
 	s.noteProgress()
 }
 
@@ -180,6 +191,11 @@ func (s *State) startAcquire(c *Client, e Event) {
 	delete(s.stall.looked, c)
 	if e.Recovered {
 		c.Excused = false // the call starts on a working connection, so an earlier fault cannot explain its failure
+		c.hadOutage = false
+	}
+	if c.isOffline { // the library may fail its requests
+		c.acquireSent = true
+		c.unanswered = true
 	}
 	if c.Timed {
 		s.faults++
@@ -225,7 +241,10 @@ func (s *State) serve(c *Client, e Event) {
 		s.serveAcquire(c, e)
 	}
 	if e.Msg.Op == trace.Delete && c.Holds() && slices.Contains(c.entry.claims, e.Msg.Path) {
-		c.deletedInHold = e.Msg.Path
+		c.deletedInHold = withPosition(c.because(DeletedOwn, e.Msg.Path), DeletePosition, e.Text)
+	}
+	if e.Msg.Class == trace.Request {
+		c.foundExisting = s.existingParent(c, e.Msg)
 	}
 	c.advanceBurst(e.Msg)
 }
@@ -342,80 +361,6 @@ func (s *State) mustAcquireWhenWoken(c *Client) bool {
 	knownToWake := *s.known.wakes(c.call)
 	isFree := !s.hasRivals(c) && !s.anyClaim(s.isLeftover)
 	return s.faults == 0 && !knownToWake && isFree
-}
-
-func (s *State) inject(c *Client, e Event) {
-	if e.Kind == Lapse && c.mustKeepSession() {
-		c.noteDroppedSession(LapsedInHold)
-	}
-	if e.Kind == Lapse && e.Recovered { // it has gone on with another session
-		return
-	}
-	s.faults++
-	s.triggers |= triggerOf(c, e)
-	s.noteRequest(c, e.Msg)
-	if s.mayHaveWon(c) {
-		s.interruptedWinner = true
-	}
-	if s.LockedOut == c { // the fault would excuse its last chance
-		s.LockedOut = nil
-	}
-	c.Fault = e.Kind
-	c.Excused = true
-	c.lastRequest = trace.Msg{}
-	c.listedLast = false
-	if c.In(trace.Acquiring) && e.Msg.Class == trace.Request {
-		c.unanswered = true
-	}
-	if c.In(trace.Releasing) && e.Kind.isConnectionLoss() {
-		c.releaseLosses++
-	}
-	if e.Kind.isConnectionLoss() {
-		c.connectionLosses++
-	}
-	switch e.Kind {
-	case Crash:
-		if s.IsAssumedToExit(c) {
-			s.noteAssumedExit(c)
-		}
-		c.Crashed = true
-	case Expiry, Lapse:
-		isOwnDoing := e.Kind == Lapse && c.mustKeepSession()
-		c.Stale = s.mayHaveWon(c) && !isOwnDoing
-		c.Expired = true
-		c.Told = false
-		c.lostWatch = c.awaitsNotification(e) && !e.KeepsWatch
-		c.partlyExpired = e.Partial
-	case Disconnect:
-		c.interrupted = c.interrupted || c.awaitsNotification(e)
-	case LostRequest:
-		s.noteBurstLoss(c)
-	case LostReply:
-		c.repeatsDelete = c.In(trace.Releasing) && e.Msg.Op == trace.Delete
-	}
-	c.WaitsOn = ""
-}
-
-// noteDroppedSession records how c has given up a session, if it holds the lock.
-func (c *Client) noteDroppedSession(how Cause) {
-	if c.Holds() {
-		c.droppedSession = how
-	}
-}
-
-// mayHaveWon reports whether c holds the lock, or may have won it although its acquire has not returned.
-func (s *State) mayHaveWon(c *Client) bool {
-	if !c.In(trace.Acquiring) {
-		return true
-	}
-	return s.MayHaveClaim(c) && !slices.ContainsFunc(s.Clients, s.excludesOthers)
-}
-
-// excludesOthers reports whether c holds the lock, so that no other client can have won it. If the program answers
-// "holds", a holder without a claim may have stepped down.
-func (s *State) excludesOthers(c *Client) bool {
-	mayHaveSteppedDown := s.layout.Holds && !s.MayHaveClaim(c)
-	return c.Holds() && !mayHaveSteppedDown
 }
 
 // missedDeletion reports whether a client's last request tried to watch a znode that was already deleted.

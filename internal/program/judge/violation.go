@@ -47,7 +47,10 @@ const (
 	Misordered     Symptom = "sorted-by-name"
 	NoRecheck      Symptom = "no-recheck"
 	ExpiredWaiter  Symptom = "expired-waiter"
+	RemovedWaiter  Symptom = "deleted-waiter"
 	KeepsHolding   Symptom = "keeps-holding"
+	HoldsWhileCut  Symptom = "holds-in-partition"
+	OwnDeletion    Symptom = "own-delete"
 	DroppedSession Symptom = "dropped-session"
 	StaleState     Symptom = "stale-state"
 	IgnoredLoss    Symptom = "ignored-failure"
@@ -61,6 +64,8 @@ const (
 	WatcherFailed  Symptom = "watcher-exception"
 	Refusal        Symptom = "gives-up"
 	DeletedParent  Symptom = "deleted-parent"
+	VanishedChild  Symptom = "vanished-child"
+	CreateRace     Symptom = "create-race"
 	Failure        Symptom = "error"
 	Exit           Symptom = "exit"
 )
@@ -99,15 +104,36 @@ const (
 	AfterHighSequence
 	AfterBurst
 	AfterSweep
+	AfterOutage
+	AfterPartition
+	AfterRemoval
+	AtJointStart
 )
+
+// withImplied returns t and the simpler faults that are part of those in t. A bug that one of them reveals shows under t too.
+func (t Triggers) withImplied() Triggers {
+	if t&AfterOutage != 0 {
+		t |= AfterLostCreate | AfterLossInAcquire | AfterLossInRelease
+	}
+	if t&AfterPartition != 0 {
+		t |= AfterExpiry | AfterLossInRelease
+	}
+	return t
+}
 
 // triggerOf classifies a fault that is about to affect c.
 func triggerOf(c *Client, e Event) Triggers {
 	switch {
 	case e.Kind == Crash:
 		return AfterCrash
+	case e.Kind == Outage:
+		return AfterOutage
+	case e.Kind == Partition, e.Kind == Expiry && c.IsCut:
+		return AfterPartition
 	case e.Kind == Expiry:
 		return AfterExpiry
+	case c.isOffline: // the request at which an outage begins is part of it
+		return 0
 	case e.Kind == Lapse: // the client has brought it about by not reconnecting
 		return 0
 	case c.Phase != trace.Acquiring: // outside acquire, the next request that must succeed is that of release
@@ -137,6 +163,8 @@ const (
 	BothHold         Cause = "both"
 	FalseHolder      Cause = "false-holder"
 	StillHolds       Cause = "still-holds"
+	HoldsInPartition Cause = "holds-in-partition"
+	Removed          Cause = "removed"
 	WaitedLong       Cause = "waited-long"
 	ExpiredInAcquire Cause = "expired"
 	Unanswered       Cause = "unanswered"
@@ -156,6 +184,7 @@ const (
 	DeletedHolders Cause = "deleted"
 	DeletedForeign Cause = "deleted-foreign"
 	DeletedAgain   Cause = "deleted-again"
+	ReleasedLate   Cause = "released-late"
 	DeletePosition Cause = "delete-position"
 
 	// A call fails or gives up, or a process exits.
@@ -163,6 +192,8 @@ const (
 	HadRecovered  Cause = "recovered"
 	MayBeTimeout  Cause = "may-be-timeout"
 	ParentDeleted Cause = "parent-deleted"
+	ChildVanished Cause = "child-vanished"
+	CreatedFirst  Cause = "created-first"
 	Refused       Cause = "refused"
 	Woken         Cause = "woken"
 	GaveUpInStall Cause = "gave-up-in-stall"
@@ -172,6 +203,8 @@ const (
 
 	// A run cannot finish.
 	LeftBehind         Cause = "left"
+	CreatedInOpen      Cause = "created-in-open"
+	CreatePosition     Cause = "create-position"
 	EmptyRelease       Cause = "empty-release"
 	KeptSession        Cause = "kept-session"
 	Stayed             Cause = "stayed"
@@ -195,7 +228,16 @@ const (
 	// So may an event that the lock does not expect.
 	ContainerDeleted Cause = "container-deleted"
 	OneSession       Cause = "one-session"
+	SessionsSurvived Cause = "sessions-survived"
 )
+
+// withPosition returns a reason, followed by the position of its request in the program, unless that is "".
+func withPosition(r Reason, kind Cause, position string) []Reason {
+	if position == "" {
+		return []Reason{r}
+	}
+	return []Reason{r, {Cause: kind, Text: position}}
+}
 
 var variablePart = regexp.MustCompile(`[\w-]*\d[\w-]*`)
 

@@ -16,8 +16,9 @@ type znode struct {
 	owner          *Client // its creator, or nil
 	round, session int     // of the owner at that time
 	mode           trace.ZnodeMode
-	isClaim        bool // its owner holds or queues for the lock with it
-	unreleased     bool // its owner's release has returned without sending a request
+	position       string // of its create in the program, or ""
+	isClaim        bool   // its owner holds or queues for the lock with it
+	unreleased     bool   // its owner's release has returned without sending a request
 }
 
 func (s *State) changeZnode(c *Client, e Event) {
@@ -29,7 +30,7 @@ func (s *State) changeZnode(c *Client, e Event) {
 	}
 	switch e.Kind {
 	case Created:
-		z := &znode{owner: c, mode: e.Mode}
+		z := &znode{owner: c, mode: e.Mode, position: e.Text}
 		if c != nil {
 			z.round = c.round
 			z.session = c.session
@@ -61,7 +62,8 @@ func (l *Layout) isClaim(path string, mode trace.ZnodeMode) bool {
 	if len(l.Claims) == 0 {
 		return mode == trace.EphemeralZnode || lockname.IsSequential(path)
 	}
-	return l.Claims[ClaimKey(path)]
+	isUnique := l.HasUniqueNames && zk.Parent(path) == l.Lock
+	return isUnique || l.Claims[ClaimKey(path)]
 }
 
 // isNeeded reports whether z is a claim whose owner still uses the lock. Any client may clean up the other znodes.
@@ -87,9 +89,9 @@ func (s *State) noteTheft(thief, owner *Client, e Event) {
 	} else if owner.Holds() {
 		reason = DeletedHolders
 	}
-	s.theft = []Reason{thief.becauseOf(reason, owner, e.Path)}
-	if e.Text != "" {
-		s.theft = append(s.theft, Reason{Cause: DeletePosition, Text: e.Text})
+	s.theft = withPosition(thief.becauseOf(reason, owner, e.Path), DeletePosition, e.Text)
+	if thief.Stale && thief.Phase != trace.Acquiring {
+		s.theft = append(s.theft, thief.because(ReleasedLate, ""))
 	}
 }
 

@@ -26,6 +26,7 @@ type Manual struct {
 type manualBackend interface {
 	backend
 	mkdir(path string)        // creates a persistent znode, unless it exists
+	remove(path string)       // deletes a znode, unless its parent's ACL forbids that
 	endSession(session int64) // expires an open session, but leaves its client's connection open
 	sweep() (paths []string)
 	skipSequence(path string, next int32)
@@ -94,6 +95,35 @@ func (m *Manual) Mkdir(path string) {
 	}
 	m.Mkdir(zk.Parent(path))
 	m.s.do(func() { m.backend.mkdir(path) })
+}
+
+// Delete deletes a znode, as an operator without credentials would. It reports whether the ACL of the parent has allowed that.
+func (m *Manual) Delete(path string) (deleted bool) {
+	m.s.do(func() {
+		m.s.recorder.recordWork(trace.WorkInfo{Kind: trace.ZnodeDeleted, Path: path})
+		m.backend.remove(path)
+	})
+	_, exists := m.Trace().Head().Znodes[trace.ZnodeKey{Server: m.Trace().Server(), Path: printable(path)}]
+	return !exists
+}
+
+// RecordOutage records that the servers stop or resume serving. The caller ends and refuses the connections.
+func (m *Manual) RecordOutage(isDown bool) {
+	kind := fault.Restart
+	if isDown {
+		kind = fault.Crash
+	}
+	m.s.do(func() { m.s.recorder.recordFault(kind, allSessions, 0) })
+}
+
+// RecordPartition records that a partition of a client begins or ends. The caller holds the client's messages back.
+func (m *Manual) RecordPartition(client trace.Node, isCut bool) {
+	kind := fault.Heal
+	if isCut {
+		kind = fault.Cut
+	}
+	m.Record(trace.Event{Kind: trace.Fault, Node: client, Fault: kind})
+	m.Trace().SetLink(trace.NewLinkKey(client, m.Trace().Server()), trace.Link{Partitioned: isCut})
 }
 
 // Inject applies [fault.Crash], [fault.Expire] or [fault.Disconnect] to a client. The sessions of a crashed client
@@ -179,6 +209,12 @@ func (m *Manual) Connect(client trace.Node, nc net.Conn) *ManualConn {
 
 // Closed reports whether the server has ended the connection. Its last messages may still be held.
 func (mc *ManualConn) Closed() bool { return mc.c.closing }
+
+// Break has the server end the connection. Its session stays open.
+func (mc *ManualConn) Break() {
+	s := mc.c.server
+	s.do(func() { s.closeConn(mc.c) })
+}
 
 // Session returns the connection's session, or 0 if it has none yet.
 func (mc *ManualConn) Session() int64 { return mc.c.session }

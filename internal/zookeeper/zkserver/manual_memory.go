@@ -13,8 +13,17 @@ func (mb memoryBackend) cleanUp() error           { return nil }
 func (mb memoryBackend) endSession(session int64) { mb.core.End(mb.now(), session, mb) }
 
 func (mb memoryBackend) mkdir(path string) {
+	mb.adminWrite(&zk.CreateRequest{Code: zk.OpCreate, Path: path, ACL: zk.OpenACL})
+}
+
+func (mb memoryBackend) remove(path string) {
+	mb.adminWrite(&zk.DeleteRequest{Path: path, Version: zk.AnyVersion})
+}
+
+// adminWrite executes a write in a session that the trace does not show, and ignores its result.
+func (mb memoryBackend) adminWrite(req zk.Request) {
 	reply, _ := mb.core.Connect(mb.now(), &wire.ConnectRequest{})
-	mb.core.Request(mb.now(), reply.Session, 1, &zk.CreateRequest{Code: zk.OpCreate, Path: path, ACL: zk.OpenACL}, mb)
+	mb.core.Request(mb.now(), reply.Session, 1, req, mb)
 	mb.endSession(reply.Session)
 }
 

@@ -80,6 +80,12 @@ func (p *manualProxy) mkdir(path string) {
 	}
 }
 
+func (p *manualProxy) remove(path string) {
+	if err := p.adminWrite(&zk.DeleteRequest{Path: path, Version: zk.AnyVersion}); !errors.Is(err, zk.ErrNoAuth) {
+		p.failChange(path, err)
+	}
+}
+
 func (p *manualProxy) sweep() (paths []string) {
 	for _, path := range p.tree.EmptyContainers() {
 		if stat := p.stat(path); stat == nil || stat.Cversion == 0 {

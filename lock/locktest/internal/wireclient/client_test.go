@@ -115,7 +115,7 @@ func TestWatchSurvivesReconnect(t *testing.T) {
 		f.do(c, func(env lock.Env, client zk.Client) {
 			want(f, "source while down", env.Wait(watch, client.Disconnected()), client.Disconnected())
 			isDown.Store(false)
-			env.Wait(watch, env.After(50*time.Millisecond))
+			env.Wait(watch, env.After(time.Second))
 			want(f, "event", watch.Event().Type, zk.EventCreated)
 		})
 	})

@@ -10,7 +10,7 @@ import (
 )
 
 // redialPause follows an attempt that the server did not answer. It is far shorter than any session timeout.
-const redialPause = 10 * time.Millisecond
+const redialPause = 250 * time.Millisecond
 
 // A transport implements [lockstep/fakezk.Transport]. It does all I/O on other goroutines, so that a slow peer cannot block the driver.
 type transport struct {

@@ -1,4 +1,5 @@
-// Right: PASS. This is ../distlock with one change: it repeats a Delete whose connection has broken.
+// Right: PASS. This is ../distlock with two changes: it repeats a Delete that has had no answer, and it looks for the znode
+// of such a Create until a server answers.
 //
 // Package distlock is a lock as a Go service has it: go-zookeeper, a context, channels, a mutex and a goroutine.
 package distlock
@@ -7,6 +8,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"math/rand/v2"
 	"path"
 	"sort"
 	"strings"
@@ -37,7 +39,7 @@ func (m *Mutex) Lock(ctx context.Context) error {
 	if _, err := m.conn.Create(m.dir, nil, 0, zk.WorldACL(zk.PermAll)); err != nil && !errors.Is(err, zk.ErrNodeExists) {
 		return fmt.Errorf("create dir: %w", err)
 	}
-	node, err := m.conn.CreateProtectedEphemeralSequential(m.dir+"/lock-", nil, zk.WorldACL(zk.PermAll))
+	node, err := m.create()
 	if err != nil {
 		return fmt.Errorf("create: %w", err)
 	}
@@ -51,6 +53,29 @@ func (m *Mutex) Lock(ctx context.Context) error {
 	m.stop = cancel
 	go m.monitor(wctx, node, m.lost)
 	return nil
+}
+
+// create replaces CreateProtectedEphemeralSequential, which looks for its znode only once, and so not through an outage.
+func (m *Mutex) create() (string, error) {
+	prefix := fmt.Sprintf("_c_%016x%016x-lock-", rand.Uint64(), rand.Uint64())
+	node, err := m.conn.Create(m.dir+"/"+prefix, nil, zk.FlagEphemeral|zk.FlagSequence, zk.WorldACL(zk.PermAll))
+	for createErr := err; isUnanswered(err); {
+		var kids []string
+		if kids, _, err = m.conn.Children(m.dir); err != nil {
+			continue
+		}
+		for _, k := range kids {
+			if strings.HasPrefix(k, prefix) {
+				return m.dir + "/" + k, nil
+			}
+		}
+		return "", createErr
+	}
+	return node, err
+}
+
+func isUnanswered(err error) bool {
+	return errors.Is(err, zk.ErrConnectionClosed) || errors.Is(err, zk.ErrNoServer)
 }
 
 func seq(s string) string { return s[strings.LastIndex(s, "-")+1:] }
@@ -132,7 +157,7 @@ func (m *Mutex) Unlock() error {
 
 func (m *Mutex) delete(node string) error {
 	for {
-		if err := m.conn.Delete(node, -1); !errors.Is(err, zk.ErrConnectionClosed) && !errors.Is(err, zk.ErrNoServer) {
+		if err := m.conn.Delete(node, -1); !isUnanswered(err) {
 			return err
 		}
 	}
