@@ -204,6 +204,9 @@ func (r *run) survey(subject *client, waited time.Duration) []judge.Belief {
 		waited = 0
 	}
 	r.surveying = false
+	if waited > 0 && answers[subject.Index] == judge.Yes {
+		r.say(english.T("run.still-holds", "who", subject.name))
+	}
 	if !r.over() {
 		r.observe(subject, judge.Event{Kind: judge.Surveyed, Beliefs: answers, Took: waited})
 	}

@@ -221,7 +221,7 @@ func (out *CheckResult) bounds() string {
 	if out.layout.hasContainers {
 		parts = append(parts, msg.T("bounds.sweep"))
 	}
-	if out.layout.sendsInOpen && o.Clients > 1 {
+	if out.layout.startsTogether() && o.Clients > 1 {
 		parts = append(parts, msg.T("bounds.together"))
 	}
 	if o.Again > 0 {

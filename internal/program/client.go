@@ -150,11 +150,15 @@ func (r *run) identify(session int64) *client {
 	if r.alone {
 		return r.clients[0]
 	}
-	expected := r.layout.linksInOpen
-	if r.clients[len(r.clients)-1].In(trace.NotStarted) {
+	expected, newest := r.layout.linksInOpen, r.clients[len(r.clients)-1]
+	if newest.In(trace.NotStarted) {
 		expected = max(expected, 1)
 	}
-	isOpening := func(c *client) bool { return c.In(trace.NotStarted) || len(c.links) < expected }
+	// Clients that start together also connect one after another.
+	isOpening := func(c *client) bool {
+		isStarting := c == newest && c.In(trace.NotStarted)
+		return isStarting || len(c.links) < expected
+	}
 	connectsInCall := func(c *client) bool { return !c.connected() && c.Busy() && !c.reconnecting }
 	replacesSession := func(c *client) bool { return !c.hasAllSessions() && c.Fault == judge.Expiry }
 	// The likeliest reason for a new session comes first.

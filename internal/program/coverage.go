@@ -339,17 +339,25 @@ func (cov *coverage) describe() (lines []string) {
 	if n := len(cov.cleanups); n > 0 {
 		lines = append(lines, msg.T("sites.cleanups", "n", n))
 	}
-	for _, row := range cov.report() {
+	for i, row := range cov.report() {
 		key := "sites.fault"
-		switch {
+		switch fault := cov.faults[i]; {
+		case row.Missed != nil && cov.hasOnlySavedTime(fault):
+			key = "sites.fault.few"
 		case row.Missed != nil:
 			key = "sites.fault.missed"
-		case row.Sites == 0 && row.Fault == caseName(removal):
+		case row.Sites == 0 && fault == removal:
 			key = "sites.no-waiters"
 		}
 		lines = append(lines, msg.T(key, "fault", row.Fault, "n", row.Covered, "total", row.Sites, "missed", i18n.JoinItems(row.Missed...)))
 	}
 	return lines
+}
+
+// hasOnlySavedTime reports whether a serial search has covered each site of a fault that it has planned to.
+func (cov *coverage) hasOnlySavedTime(fault action) bool {
+	isMissed := func(p probe) bool { return p.action == fault && cov.passes[p] == 0 }
+	return cov.isSerial && !slices.ContainsFunc(cov.probes(), isMissed)
 }
 
 // explainOutlasted says which error handling the bursts have not reached, and how to reach it. It returns "" if no call

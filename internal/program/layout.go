@@ -37,6 +37,10 @@ func (l *layout) noteFeatures(r *run) {
 	l.sessions = max(l.sessions, r.mostSessions)
 }
 
+// startsTogether reports whether some schedules interleave the requests of open. On a shared port, Lockstep could not tell whose
+// second connection it sees.
+func (l *layout) startsTogether() bool { return l.sendsInOpen && l.linksInOpen <= 1 }
+
 // A soloRunner runs one client alone. If isRetry is set, it must not reuse the process of an earlier run, which may have left
 // state behind.
 type soloRunner func(p pace, s *strategy, isRetry bool) (*run, error)

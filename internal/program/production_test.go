@@ -81,7 +81,7 @@ func TestSerialSearchTriesFewSlowProbes(t *testing.T) {
 	for _, p := range cov.probes() {
 		cov.passes[p]++
 	}
-	if got, want := fmt.Sprint(cov.describe()), "outage: at 2 of 7, but not at create #1 of acquire"; !strings.Contains(got, want) {
+	if got, want := fmt.Sprint(cov.describe()), "outage: at only 2 of 7, to save time"; !strings.Contains(got, want) {
 		t.Errorf("got %s, want %q", got, want)
 	}
 }

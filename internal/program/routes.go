@@ -82,8 +82,9 @@ func (t *tour) detour(r *run, st step) (instead step, due bool) {
 		instead = step{client: t.probe.site.nth, action: removal}
 		t.fired = r.can(instead)
 		return instead, t.fired
-	case way == queued && st == step{client: 0, action: release} && len(r.clients) > 1:
-		t.waitersHaveClaims = r.canRemoveClaim(r.clients[1])
+	case way == queued:
+		waitsWithClaim := func(c *client) bool { return r.isAtRest(c) && r.canRemoveClaim(c) }
+		t.waitersHaveClaims = t.waitersHaveClaims || slices.ContainsFunc(r.clients, waitsWithClaim)
 	case way == timedOut && st == step{client: 1, action: acquire}:
 		return step{client: 1, action: try}, !r.noTimeouts.Load()
 	case way.hasCleanup() && st == step{client: 0, action: release}:

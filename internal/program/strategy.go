@@ -67,7 +67,7 @@ func (l *layout) turns() (all []plannedFault) {
 	if l.hasContainers {
 		all = append(all, plannedFault{action: sweep})
 	}
-	if l.sendsInOpen {
+	if l.startsTogether() {
 		all = append(all, plannedFault{action: openTogether})
 	}
 	return all
