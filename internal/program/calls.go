@@ -170,13 +170,16 @@ func (r *run) ask(c *client) judge.Belief {
 // client's requests.
 func (r *run) awaitBelief(c *client) judge.Belief {
 	limit := r.Patience
-	if c.IsCut {
-		limit = c.grantedTimeout()
+	if c.IsCut { // it may answer yes when its retries run out
+		limit = max(c.grantedTimeout(), r.Hold)
 	}
 	start := r.host.now()
-	mayHelpAnswer := func(st step) bool { return st.client == c.Index && r.host.now() > start+1 }
+	isServed := func(st step) bool {
+		mayHelpAnswer := st.client == c.Index && r.host.now() > start+1
+		return mayHelpAnswer || c.IsCut // the others need not wait that long
+	}
 	callEnded := func() bool { return !c.asked || c.Crashed || r.host.now()-start > toTicks(limit) }
-	r.serveUntil(mayHelpAnswer, callEnded, nil)
+	r.serveUntil(isServed, callEnded, nil)
 	switch {
 	case r.over() || c.Crashed:
 	case c.asked && c.IsCut: // it waits for the servers, and so does not claim the lock

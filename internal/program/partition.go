@@ -117,9 +117,9 @@ func (r *run) awaitStepDownInPartition(c *client) {
 	r.recovery.isQuestioned = true
 	r.say(english.T("run.step-down-in-partition", "who", c.name))
 	start := r.host.now()
-	for waited := c.grantedTimeout(); !r.over(); waited += 2 * tick {
-		r.serveUntil(nil, func() bool { return r.host.now()-start >= toTicks(waited) }, nil)
-		if waited >= c.stepDownTime() {
+	for due := start + toTicks(c.grantedTimeout()); !r.over(); due = r.host.now() + 2 {
+		r.serveUntil(nil, func() bool { return r.host.now() >= due }, nil)
+		if waited := (r.host.now() - start).duration(); waited >= c.stepDownTime() {
 			r.survey(c, waited)
 			return
 		}

@@ -113,6 +113,19 @@ func (r *run) hasSettled(c *client) bool {
 	return c.WaitsOn != "" || r.silence(c) > max(r.patienceFor(c), toTicks(r.Patience))
 }
 
+func (r *run) haveAllSettled() bool {
+	return !slices.ContainsFunc(r.clients, func(c *client) bool { return !r.hasSettled(c) })
+}
+
+// outwaitsPauses reports whether each holder keeps the lock until every waiter has looked at it again, however long that sleeps.
+// In real time, that is too slow for all but a delete, which a waiter notices only when the lock changes hands.
+func (s *strategy) outwaitsPauses(r *run) bool {
+	if s.tour == nil {
+		return r.host.isVirtual() && s.slowHolder && s.holdsRetries
+	}
+	return s.tour.fired && (r.host.isVirtual() || s.tour.probe.action == removal)
+}
+
 // mostPolls returns how often the client has sent its most frequent request since another client last changed a znode.
 func (c *client) mostPolls() (most int) {
 	for _, n := range c.polls {

@@ -341,8 +341,15 @@ func (s *strategy) options(r *run) (steps []step) {
 		return []step{s.stepInPartition(r, rec.victim)}
 	}
 	isOutOfTurn := func(st step) bool {
-		followsTour := s.tour != nil && !rec.isHeldBack // otherwise the others would wait for the victim
-		return rec.defers(st) || followsTour && !s.tour.permits(r, st)
+		switch {
+		case rec.defers(st):
+			return true
+		case rec.isHeldBack: // the others must not wait for the victim
+			return false
+		case st.action == release && s.outwaitsPauses(r) && !r.haveAllSettled():
+			return true
+		}
+		return s.tour != nil && !s.tour.permits(r, st)
 	}
 	isNew := func(st step) bool { return !r.isRepeat(st) }
 	for _, c := range r.clients {

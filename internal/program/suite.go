@@ -75,20 +75,6 @@ func (s *Suite) Learn(ctx context.Context) error {
 	return s.learnSites(ctx)
 }
 
-// WarmUp lets two clients contend for the lock in real time, before any run in virtual time. A channel that the lock makes on
-// its first use, and keeps for all clients, then belongs to no bubble. Otherwise its use in the next bubble would be fatal.
-func (s *Suite) WarmUp(ctx context.Context) {
-	const limit = time.Second
-	ctx, cancel := context.WithTimeout(ctx, limit)
-	defer cancel()
-	options := s.options
-	options.Virtual = nil
-	options.HasParent = true
-	inRealTime := NewSuite(options)
-	ch := inRealTime.newChecker(2)
-	inRealTime.execute(ctx, ch, ch.searchPace(), nil, ch.tourStrategy(probe{})) // the cases report what goes wrong
-}
-
 // newChecker returns a checker for one run, which knows what the suite has learned.
 func (s *Suite) newChecker(clients int) *checker {
 	ch := &checker{layout: s.layout}

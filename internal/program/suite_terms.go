@@ -14,7 +14,7 @@ type Terms struct {
 // termWords matches a word of the protocol, with the words around it that show whether it is a noun or a verb.
 //
 //i18n:ignore a Go test reports in English
-var termWords = regexp.MustCompile(`\b((?:[Aa]n?|An earlier|a failed|the next|each|No) )?(acquire|release|open|threads?)\b( the lock)?`)
+var termWords = regexp.MustCompile(`\b((?:[Aa]n?|An earlier|a failed|the next|each|No) )?(acquire|release|open|try has timed out|threads?)\b( the lock)?`)
 
 // apply returns an English message with the terms in the place of the protocol's words. It does not change the quotations,
 // which the message may contain.
@@ -44,6 +44,8 @@ func (t Terms) replace(match string) string {
 		return match
 	case word == "open":
 		return "The constructor" // the word only ever begins a sentence
+	case strings.HasPrefix(word, "try"):
+		return "the context has ended"
 	case method == "":
 		return strings.Replace(match, "thread", t.Thread, 1)
 	case article == "an " || article == "An ":

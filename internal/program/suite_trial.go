@@ -40,6 +40,9 @@ func (s *Suite) describe(r *run, v *judge.Violation) *Trial {
 		t.Failure = []string{fmt.Sprintf("%s has stopped: %s", r.halted.name, p.exitStatus())}
 		t.Failure = append(t.Failure, listFrames(userFrames(p.exitStacks()[0].frames))...)
 		t.Failure = append(t.Failure, faultLines(r.trace, Source{})...)
+		if refused := r.halted.FoundExisting; refused != nil {
+			t.Failure = append(t.Failure, explainReason(english, *refused), "Fix: "+english.T("fix.create-race"))
+		}
 	case v != nil:
 		f := newFinding(&confirmation{result: &r.result}, v)
 		t.Trace = f.Told

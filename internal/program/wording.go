@@ -152,8 +152,10 @@ func fixKey(v *judge.Violation) string {
 		return "fix.own-delete"
 	case judge.VanishedChild:
 		return "fix.vanished-child"
-	case judge.CreateRace:
-		return "fix.create-race"
+	case judge.CreateRace, judge.Exit:
+		if hasReason(v, judge.CreatedFirst) {
+			return "fix.create-race"
+		}
 	case judge.StaleState:
 		return "fix.stale-state"
 	case judge.DroppedSession:
@@ -165,10 +167,10 @@ func fixKey(v *judge.Violation) string {
 			return "fix.self-wait"
 		}
 	case judge.Theft:
-		if _, isRepeated := findReason(v, judge.DeletedAgain); isRepeated {
+		if hasReason(v, judge.DeletedAgain) {
 			return "fix.repeated-delete"
 		}
-		if isLateDelete(v) {
+		if hasReason(v, judge.ReleasedLate) {
 			return "fix.late-delete"
 		}
 	}
@@ -178,10 +180,10 @@ func fixKey(v *judge.Violation) string {
 // orphanFixKey is like fixKey for an orphan, whose fix depends on the fault. Advice for a queue would be wrong for a znode
 // whose name all clients share, where a repeated delete can remove another client's.
 func orphanFixKey(v *judge.Violation) string {
-	if _, sentNothing := findReason(v, judge.EmptyRelease); sentNothing {
+	if hasReason(v, judge.EmptyRelease) {
 		return ""
 	}
-	if isCreatedInOpen(v) {
+	if hasReason(v, judge.CreatedInOpen) {
 		return "fix.created-in-open"
 	}
 	orphan, isLeft := findReason(v, judge.LeftBehind)
@@ -215,15 +217,8 @@ func orphanFixKey(v *judge.Violation) string {
 	return ""
 }
 
-// isCreatedInOpen reports whether a violation is a znode of a client that has never asked for the lock.
-func isCreatedInOpen(v *judge.Violation) bool {
-	_, found := findReason(v, judge.CreatedInOpen)
-	return found
-}
-
-// isLateDelete reports whether a violation is the release of a holder that had lost the lock.
-func isLateDelete(v *judge.Violation) bool {
-	_, found := findReason(v, judge.ReleasedLate)
+func hasReason(v *judge.Violation, cause judge.Cause) bool {
+	_, found := findReason(v, cause)
 	return found
 }
 
@@ -243,7 +238,7 @@ func (cv *ConfirmedViolation) Chapter() string {
 	if chapter != "" && v.Symptom != judge.Theft {
 		return chapter
 	}
-	if isCreatedInOpen(v) {
+	if hasReason(v, judge.CreatedInOpen) {
 		return topics[judge.SelfWait].chapter
 	}
 	if v.Symptom == judge.TwoHolders && v.Triggers == judge.AfterCrash {
@@ -260,11 +255,11 @@ func (cv *ConfirmedViolation) Chapter() string {
 // Lesson returns the name of the lesson that shows the bug, or "".
 func (cv *ConfirmedViolation) Lesson() string {
 	switch v := cv.violation; {
-	case isCreatedInOpen(v):
+	case hasReason(v, judge.CreatedInOpen):
 		return "queue"
 	case v.Triggers&judge.AfterOutage != 0 && !v.Symptom.Specific():
 		return "leader-failover"
-	case isLateDelete(v):
+	case hasReason(v, judge.ReleasedLate):
 		return "after-expiry"
 	case v.Symptom == judge.Orphan && v.Triggers == judge.AfterLossInAcquire:
 		return "second-try"

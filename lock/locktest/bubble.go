@@ -29,7 +29,7 @@ type clockStop struct{ waiter program.Goroutine }
 func (e *clockStop) Error() string {
 	text := "The lock cannot run in virtual time, because a goroutine waits in " + e.waiter.State + ":"
 	advice := "Virtual time stops while a goroutine waits for a mutex, for I/O, or for a channel that was made before the run. " +
-		"In place of a mutex that is held across a request, use a channel of capacity 1."
+		"In place of a mutex that is held across a request, use a channel of capacity 1 that the constructor makes."
 	return strings.Join(slices.Concat([]string{text}, e.waiter.Listing(), []string{advice}), "\n")
 }
 

@@ -2,6 +2,7 @@ package locktest_test
 
 import (
 	"context"
+	"crypto/rand"
 	"errors"
 	"fmt"
 	"strings"
@@ -33,7 +34,7 @@ const (
 	orphanOfOutage = `^An orphaned znode stays in the way after an outage.(?s:.*)production_locks_test.go:\d+(?s:.*)` +
 		`Fix: .*ErrNoServer(?s:.*)play leader-failover`
 	falseHolds = `^A holder that is cut off still thinks(?s:.*)production_locks_test.go:\d+ .*Holds\n` +
-		`Fix: Step down(?s:.*)play silent-partition`
+		`Fix: Count the lock(?s:.*)play silent-partition`
 )
 
 func TestOutage(t *testing.T) {
@@ -123,10 +124,52 @@ func TestScriptsJudgeHolds(t *testing.T) {
 		withResult := func(r *locktest.Run, _ *locktest.Result) { script(r) }
 		mustPass(t, locktest.ScriptConnResult(t, locktest.Fake(), newInquiringQueue, withResult, few))
 		untilExpiry := queueThatHolds(func(s zk.State) bool { return s != zk.StateExpired })
-		checkFailure(t, locktest.ScriptResult(t, locktest.Fake(), untilExpiry, withResult, few), "c1 is cut off, and its Holds still")
+		checkFailure(t, locktest.ScriptResult(t, locktest.Fake(), untilExpiry, withResult, few), "c1 was cut off, and its Holds still")
 		whileConnected := queueThatHolds(func(s zk.State) bool { return s == zk.StateConnected })
 		mustPass(t, locktest.ScriptResult(t, locktest.Fake(), whileConnected, withResult, few))
 	}
+}
+
+func TestScriptAsksEachHolderOnce(t *testing.T) {
+	whileConnected := queueThatHolds(func(s zk.State) bool { return s == zk.StateConnected })
+	locktest.Script(t, locktest.Fake(), whileConnected, func(r *locktest.Run) {
+		r.Start("c1", "c2", "c3")
+		r.Inject("cut c1")
+		r.AwaitHolder("c2")
+		r.Inject("cut c2")
+		r.AwaitHolder("c3")
+	}, locktest.Seeds(2))
+}
+
+// A hopefulQueue has the mistake of answering yes if the server does not answer in time.
+type hopefulQueue struct{ *patientQueue }
+
+func (q hopefulQueue) Holds() bool {
+	for start := time.Now(); time.Since(start) < 20*time.Second; time.Sleep(time.Second) {
+		if _, place, err := q.list(); err == nil {
+			return place == 0
+		}
+	}
+	return true
+}
+
+func TestLateYesInPartitionCounts(t *testing.T) {
+	newLock := func(conn *gozk.Conn, path string) hopefulQueue { return hopefulQueue{newPatientQueue(conn, path)} }
+	checkFailure(t, locktest.ConnResults(t, locktest.Fake(), newLock)(locktest.Partition), "^A holder that is cut off")
+}
+
+func TestDeleteDoesNotDependOnPauses(t *testing.T) {
+	takesMissingForFirst := queueThatLocks(func(_ context.Context, q *patientQueue) error {
+		q.id = rand.Text()
+		_, err := q.conn.Create(q.path+"/"+q.id+"-", nil, gozk.FlagEphemeral|gozk.FlagSequence, openACL)
+		for place := 0; err == nil; time.Sleep(10 * time.Second) {
+			if _, place, err = q.list(); err == nil && place <= 0 {
+				break
+			}
+		}
+		return err
+	})
+	checkFailure(t, locktest.ConnResults(t, locktest.Fake(), takesMissingForFirst)(locktest.Delete), "^A waiter takes the lock although")
 }
 
 func TestScriptJudgesHoldsAfterExpiry(t *testing.T) {

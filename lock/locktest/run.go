@@ -26,15 +26,14 @@ type Run struct {
 	incidents int                   // the number of overlaps and failed clients that have been judged
 	misuse    atomic.Pointer[error] // see [wireclient.Guard]
 
-	offersHolds  atomic.Bool // the lock has the method Holds
-	lastQuestion question
-	belief       atomic.Pointer[bool] // the answer to that question, or nil
+	offersHolds atomic.Bool            // the lock has the method Holds
+	asked       []hold                 // about which the lock has been asked
+	claimant    atomic.Pointer[string] // a client that has answered yes after it had lost the lock, or nil
 
 	// These say why the run has ended.
-	falseBelief []string // the lines about a holder that has not stepped down
-	err         error    // from the lock or the world
-	impasse     string   // a step that was impossible, or that did not end in time
-	isOverdue   bool     // every client has had the time to finish its call
+	err       error  // from the lock or the world
+	impasse   string // a step that was impossible, or that did not end in time
+	isOverdue bool   // every client has had the time to finish its call
 }
 
 func (s *suite) newRun() *Run {

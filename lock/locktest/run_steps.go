@@ -81,8 +81,8 @@ func (r *Run) runUntil(condition func() bool, limit time.Duration) bool {
 	if isViolated || r.isOver() {
 		panic(endOfRun{})
 	}
-	if q, isDue := r.dueQuestion(); isDue {
-		r.ask(q)
+	if h, isDue := r.dueQuestion(); isDue {
+		r.ask(h)
 		return r.runUntil(condition, max(0, limit-time.Duration(r.world.Trace().End()-start)))
 	}
 	return holds
@@ -90,6 +90,9 @@ func (r *Run) runUntil(condition func() bool, limit time.Duration) bool {
 
 // hasNewViolation asks the judge about an overlap or an error that has occurred since the last call.
 func (r *Run) hasNewViolation() bool {
+	if r.claimant.Load() != nil {
+		return true
+	}
 	incidents := len(r.world.Trace().Summary().Violations)
 	for _, p := range r.state().Procs {
 		if p.Phase == trace.Failed {

@@ -24,8 +24,8 @@ func (r *Run) problems() []string {
 	if r.err != nil {
 		return r.errorLines()
 	}
-	if r.falseBelief != nil {
-		return r.falseBelief
+	if lines := r.falseHoldsLines(); lines != nil {
+		return lines
 	}
 	t := r.world.Trace()
 	if line := relativePathProblem(t); line != "" {

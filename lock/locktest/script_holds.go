@@ -1,7 +1,7 @@
 package locktest
 
 import (
-	"fmt"
+	"slices"
 	"time"
 
 	"lockstep/trace"
@@ -9,35 +9,41 @@ import (
 
 // This file asks a holder of a [Script] that is cut off whether it still holds the lock. The rule is that of the case [Partition].
 
-// holdsOrder has a holder call Holds, and store the result in [Run.belief].
+// holdsOrder has a holder call Holds. It sends a yes to [Run.claimant].
 const holdsOrder = "holds"
 
-// A question is a call of Holds that is due.
-type question struct {
-	holder, successor string
-	hold              trace.Time // when the holder's hold began
+// A hold is one time that a client has held the lock.
+type hold struct {
+	client string
+	since  trace.Time
 }
 
-// dueQuestion returns a holder that is cut off, whose session has expired, and whose successor has held the lock for a session
-// timeout. It reports false if there is none that has not been asked.
-func (r *Run) dueQuestion() (q question, isDue bool) {
-	if r.isStaged || !r.offersHolds.Load() {
-		return question{}, false
+// successorOf returns a client that has held the lock for a session timeout in the place of a holder whose session has expired, or "".
+func (r *Run) successorOf(holder string) string {
+	if !r.holds(holder) || r.holdsInOpenSession(holder) {
+		return ""
 	}
-	t := r.world.Trace()
-	for _, holder := range r.clients {
-		if !r.holds(holder) || r.holdsInOpenSession(holder) || !r.isCutOff(holder) {
-			continue
-		}
-		for _, successor := range r.clients {
-			q := question{holder, successor, r.proc(holder).Since}
-			heldFor := time.Duration(t.End() - r.proc(successor).Since)
-			if r.holdsInOpenSession(successor) && heldFor >= r.world.Timing().Timeout && q != r.lastQuestion {
-				return q, true
-			}
+	for _, client := range r.clients {
+		heldFor := time.Duration(r.world.Trace().End() - r.proc(client).Since)
+		if r.holdsInOpenSession(client) && heldFor >= r.world.Timing().Timeout {
+			return client
 		}
 	}
-	return question{}, false
+	return ""
+}
+
+// dueQuestion returns a hold whose client is cut off, has had its time to step down, and has not been asked.
+func (r *Run) dueQuestion() (h hold, isDue bool) {
+	if !r.offersHolds.Load() {
+		return hold{}, false
+	}
+	for _, client := range r.clients {
+		h := hold{client, r.proc(client).Since}
+		if r.successorOf(client) != "" && r.isCutOff(client) && !slices.Contains(r.asked, h) {
+			return h, true
+		}
+	}
+	return hold{}, false
 }
 
 // isCutOff reports whether a client can reach no server.
@@ -50,21 +56,23 @@ func (r *Run) isCutOff(client string) bool {
 	return true
 }
 
-// ask ends the run if the holder of a question answers yes. One that waits for a server does not claim the lock.
-func (r *Run) ask(q question) {
-	r.lastQuestion = q
-	r.belief.Store(nil)
-	r.check(r.world.Order(q.holder, holdsOrder))
-	_, err := r.world.runUntil(func() bool { return r.belief.Load() != nil }, r.world.Timing().Timeout)
-	r.check(err)
-	if holds := r.belief.Load(); holds != nil && *holds {
-		r.falseBelief = []string{
-			fmt.Sprintf("%s is cut off, and its Holds still returns true a session timeout after %s has acquired the lock.", q.holder, q.successor),
-			"Cause: A client learns of an expiry only when it reconnects.",
-			"Fix: Return false from Holds unless the client's state is zk.StateConnected.",
-			"Lesson: lockstep play silent-partition",
-		}
-		panic(endOfRun{})
+// ask has a holder call Holds. The call may wait for a server, so the answer may come much later.
+func (r *Run) ask(h hold) {
+	r.asked = append(r.asked, h)
+	r.check(r.world.Order(h.client, holdsOrder))
+}
+
+// falseHoldsLines describes a holder that has answered yes, or returns nil if none has.
+func (r *Run) falseHoldsLines() []string {
+	claimant := r.claimant.Load()
+	if claimant == nil {
+		return nil
+	}
+	return []string{
+		*claimant + " was cut off, and its Holds still returned true a session timeout after another client had acquired the lock.",
+		"Cause: A client learns of an expiry only when it reconnects.",
+		"Fix: Return false from Holds unless the client's state is zk.StateConnected.",
+		"Lesson: lockstep play silent-partition",
 	}
 }
 
@@ -81,6 +89,8 @@ func (r *Run) awaitRelease(p process, l Lock) {
 		if asked := p.Order(holdsOrder); p.Wait(release, p.ZK().Lost(), asked) != asked {
 			return
 		}
-		r.belief.Store(new(s.Holds()))
+		if s.Holds() {
+			r.claimant.Store(new(p.Name()))
+		}
 	}
 }

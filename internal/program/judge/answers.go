@@ -141,7 +141,7 @@ func (s *State) checkError(c *Client, e Event) {
 	acquiring := c.Phase == trace.Acquiring
 	mayFail := c.mayFail()
 	mayBeTimeout := c.mayReportTimeout(e) && !s.answersRefusal(c)
-	foundExisting := c.foundExisting
+	foundExisting := c.FoundExisting
 	c.failure = Reason{Cause: CallFailed, Who: c.Index, Phase: c.Phase, Text: e.Text}
 	s.setPhase(c, trace.Failed)
 	if mayFail {
@@ -228,8 +228,11 @@ func (s *State) checkExit(c *Client, e Event) {
 	if c.Expired || c.removedClaim != "" || c.hadOutage || c.IsCut || s.MayHaveKeptLock(c) {
 		return
 	}
-	exit := Reason{Cause: ProcessExited, Who: c.Index, Text: e.Text}
-	s.report(Violation{Property: NoExit, Symptom: Exit, Reasons: []Reason{exit}, Output: e.Output})
+	reasons := []Reason{{Cause: ProcessExited, Who: c.Index, Text: e.Text}}
+	if c.FoundExisting != nil {
+		reasons = append(reasons, *c.FoundExisting)
+	}
+	s.report(Violation{Property: NoExit, Symptom: Exit, Reasons: reasons, Output: e.Output})
 }
 
 // followsTimeout reports whether a timeout may have led to a symptom. A refusal is itself an acquire that gives up.

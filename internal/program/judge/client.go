@@ -20,6 +20,8 @@ type Client struct {
 	IsCut    bool   // a partition separates it from the servers
 	Attempt
 
+	FoundExisting *Reason // why its latest request in this call, a create, was refused, or nil
+
 	isOffline bool // an outage or a partition keeps its requests from the servers, so the record lacks them
 	hadOutage bool // an outage has interrupted this acquire, hold or release
 
@@ -34,7 +36,6 @@ type Client struct {
 	carriedOn      *Reason    // the failed release after which it has called acquire again, or nil
 	retried        *Reason    // the failed acquire after which it has tried once more, or nil
 	exception      []string   // the output from the first exception in this call
-	foundExisting  *Reason    // why its latest request in this call, a create, was refused, or nil
 
 	watches     map[watch]bool // those that have not fired, and whether it still waits for each
 	strayNotice bool           // its undelivered notification comes from a watch that it has abandoned

@@ -162,7 +162,7 @@ func (s *State) setPhase(c *Client, phase trace.ProcPhase) {
 	c.Phase = phase
 	c.WaitsOn = ""
 	c.exception = nil
-	c.foundExisting = nil
+	c.FoundExisting = nil
 	c.recoveryDelay = 0
 	s.noteProgress()
 }
@@ -244,7 +244,7 @@ func (s *State) serve(c *Client, e Event) {
 		c.deletedInHold = withPosition(c.because(DeletedOwn, e.Msg.Path), DeletePosition, e.Text)
 	}
 	if e.Msg.Class == trace.Request {
-		c.foundExisting = s.existingParent(c, e.Msg)
+		c.FoundExisting = s.existingParent(c, e.Msg)
 	}
 	c.advanceBurst(e.Msg)
 }
