@@ -77,10 +77,10 @@ func (ch *checker) tryGuesses(runAlone soloRunner, p pace, failed *run) (*run, e
 	return failed, nil
 }
 
-// hasFailedEarly reports whether a client that has connected has failed or exited before it queued for the lock.
+// hasFailedEarly reports whether a client that has sent a request has failed or exited before it queued for the lock.
 func (r *run) hasFailedEarly() bool {
 	hasFailed := r.verdict.Violation != nil || r.exit != nil
-	return hasFailed && len(r.clients[0].links) > 0 && !r.hasJoined()
+	return hasFailed && len(r.requests()) > 0 && !r.hasJoined()
 }
 
 // hasJoined reports whether a client has acquired the lock, or has created a znode with which it may queue.

@@ -34,7 +34,11 @@ func TestBlindCorrectLocksPass(t *testing.T) {
 		test     tester
 		hasQueue bool
 	}
-	samples := []sample{{"Cedar", onDialer(blind.DialCedar), false}, {"Alder", onConn(blind.NewAlder), true}, {"Birch", onConn(blind.NewBirch), false}}
+	samples := []sample{
+		{"Cedar", onDialer(blind.DialCedar), false},
+		{"Alder", onConn(blind.NewAlder), true},
+		{"Birch", onConn(blind.NewBirch), false},
+	}
 	for _, s := range tier.FirstAndSample(t, 0, samples, "blind") {
 		results := s.test(t, locktest.Fake())
 		for _, c := range locktest.AllCases() {

@@ -134,6 +134,7 @@ func TestSharedMutexIsNotTheLocksBug(t *testing.T) {
 }
 
 func TestEndlessLoopEndsTest(t *testing.T) {
+	tier.Slow(t)
 	var stop atomic.Bool
 	defer stop.Store(true)
 	result := locktest.ConnResults(t, locktest.FakeWithLimit(time.Second), spinning(&stop))(locktest.Contention)

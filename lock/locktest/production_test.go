@@ -105,6 +105,8 @@ func TestPartition(t *testing.T) {
 }
 
 func TestReleaseAfterPartitionMustSpareSuccessor(t *testing.T) {
+	tier.Slow(t)
+	t.Parallel() // its warm-up waits in real time
 	result := locktest.ConnResults(t, locktest.Fake(), newTrustingPoller)(locktest.Partition)
 	checkFailure(t, result, `c1 deleted holder while its owner, c\d, held the lock(?s:.*)Fix: (?s:.*)play after-expiry`)
 }
@@ -159,6 +161,8 @@ func TestLateYesInPartitionCounts(t *testing.T) {
 }
 
 func TestDeleteDoesNotDependOnPauses(t *testing.T) {
+	tier.Slow(t)
+	t.Parallel() // its warm-up waits in real time
 	takesMissingForFirst := queueThatLocks(func(_ context.Context, q *patientQueue) error {
 		q.id = rand.Text()
 		_, err := q.conn.Create(q.path+"/"+q.id+"-", nil, gozk.FlagEphemeral|gozk.FlagSequence, openACL)
@@ -186,10 +190,18 @@ func TestScriptJudgesHoldsAfterExpiry(t *testing.T) {
 }
 
 func TestVerdictDoesNotDependOnPauses(t *testing.T) {
-	pauses := [][2]time.Duration{{5 * time.Second, 0}, {time.Second, 0}, {10 * time.Millisecond, 0}, {20 * time.Second, 0}, {time.Second, 8 * time.Second}}
+	tier.Slow(t)
+	t.Parallel() // its warm-up waits in real time
+	pauses := []struct{ poll, retryGap time.Duration }{
+		{5 * time.Second, 0},
+		{time.Second, 0},
+		{10 * time.Millisecond, 0},
+		{20 * time.Second, 0},
+		{time.Second, 8 * time.Second},
+	}
 	for _, p := range tier.FirstAndSample(t, 1, pauses, "pauses") {
 		t.Run(fmt.Sprint(p), func(t *testing.T) {
-			results := locktest.ConnResults(t, locktest.Fake(), pollerThatPauses(p[0], p[1]))
+			results := locktest.ConnResults(t, locktest.Fake(), pollerThatPauses(p.poll, p.retryGap))
 			for _, c := range []locktest.Case{locktest.LostReply, locktest.SessionExpiry, locktest.Outage} {
 				checkFailure(t, results(c), "^A client deletes another client's znode")
 			}
@@ -220,6 +232,8 @@ func (q hastyUnlocker) Unlock() error {
 }
 
 func TestHeldBackRetryExcusesTimeout(t *testing.T) {
+	tier.Slow(t)
+	t.Parallel() // its warm-up waits in real time
 	sluggish := queueThatLocks(func(ctx context.Context, q *patientQueue) error {
 		time.Sleep(2 * time.Second) // Lockstep waits for this before it serves the retry of another client
 		return q.Lock(ctx)
