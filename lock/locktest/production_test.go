@@ -209,49 +209,34 @@ func TestVerdictDoesNotDependOnPauses(t *testing.T) {
 	}
 }
 
-// A hastyUnlocker gives each request of its release a second. It is correct, unless the server is slow.
-type hastyUnlocker struct{ *patientQueue }
+// A hastyQueue gives each listing of its release a second. It is correct, unless the server is slow.
+type hastyQueue struct{ *patientQueue }
 
-func (q hastyUnlocker) Unlock() error {
+func (q hastyQueue) Lock(ctx context.Context) error {
+	time.Sleep(1500 * time.Millisecond) // Lockstep waits for this before it serves the retry of another client
+	return q.patientQueue.Lock(ctx)
+}
+
+func (q hastyQueue) Unlock() error {
 	return q.retry(func() error {
-		listed := make(chan error, 1)
-		go func() {
-			_, _, err := q.conn.Children(q.path)
-			listed <- err
-		}()
-		select {
-		case err := <-listed:
-			if err != nil {
-				return err
-			}
-			return q.patientQueue.Unlock()
-		case <-time.After(time.Second):
-			return errors.New("no answer")
+		start := time.Now()
+		names, place, err := q.list()
+		switch {
+		case time.Since(start) > time.Second:
+			return context.DeadlineExceeded
+		case err != nil, place < 0:
+			return err
 		}
+		return ignoreMissing(q.conn.Delete(q.path+"/"+names[place], -1))
 	})
 }
 
 func TestHeldBackRetryExcusesTimeout(t *testing.T) {
 	tier.Slow(t)
 	t.Parallel() // its warm-up waits in real time
-	sluggish := queueThatLocks(func(ctx context.Context, q *patientQueue) error {
-		time.Sleep(2 * time.Second) // Lockstep waits for this before it serves the retry of another client
-		return q.Lock(ctx)
-	})
-	newLock := func(conn *gozk.Conn, path string) locktest.Mutex {
-		q := sluggish(conn, path)
-		return struct {
-			locker
-			unlocker
-		}{q, hastyUnlocker{q.patientQueue}}
-	}
+	newLock := func(conn *gozk.Conn, path string) hastyQueue { return hastyQueue{newPatientQueue(conn, path)} }
 	mustPass(t, locktest.ConnResults(t, locktest.Fake(), newLock)(locktest.LostRequest))
 }
-
-type (
-	locker   interface{ Lock(context.Context) error }
-	unlocker interface{ Unlock() error }
-)
 
 func TestConstructorsStartTogether(t *testing.T) {
 	checksFirst := func(addrs []string, dial gozk.Dialer, path string) (*watchfulQueue, error) {
