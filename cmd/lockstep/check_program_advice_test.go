@@ -42,8 +42,8 @@ func TestProgramCheckLeadsToOmittedFault(t *testing.T) {
 	const faults = "--crash 1 --expiry 1 --lost-request 1 --lost-reply 1"
 	report, status := run("lockstep check " + faults + " --runs 16 --patience 3s --hold 0s -- " + python + " waiter-event.py deleted-only")
 	next := strings.TrimSpace(report[strings.LastIndex(report, "\n")+1:])
-	if status != 0 || !strings.HasPrefix(next, "lockstep check --lost-connection 1 --patience 3s --hold 0s --runs 16 -- ") {
-		t.Fatalf("got the status %d, want 0 and a command for the omitted fault:\n%s", status, report)
+	if status != 0 || !strings.HasPrefix(next, "lockstep check --all-faults --patience 3s --hold 0s -- ") {
+		t.Fatalf("got the status %d, want 0 and a command for the omitted faults:\n%s", status, report)
 	}
 	report, status = run(next)
 	if status != exitCheckFailed || !strings.Contains(report, "a call never returns") || strings.Contains(report, "is the only one") {
@@ -73,9 +73,9 @@ func TestProgramCheckAsksForThreeAddresses(t *testing.T) {
 	p := newProject(t, "", "--for go")
 	p.write("lockcheck/main.go", string(lock))
 	p.run(0, "go build -o ticket ./lockcheck")
-	report := p.run(exitInvalidInput, "lockstep check --hold 0s -- ./ticket never+one-address 2>&1")
+	report := p.run(exitInvalidInput, "lockstep check --expiry 1 --hold 0s -- ./ticket never+one-address 2>&1")
 	if !strings.Contains(report, "zk.Connect([]string{address, address, address}") {
 		t.Errorf("the report does not name the edit:\n%s", report)
 	}
-	p.run(exitCheckFailed, "lockstep check --hold 0s -- ./ticket never")
+	p.run(exitCheckFailed, "lockstep check --expiry 1 --hold 0s -- ./ticket never")
 }

@@ -102,8 +102,8 @@ func printWhereToLearn(w io.Writer, f *program.ConfirmedViolation) {
 var (
 	// replayFlags are the flags on which the run of a given schedule depends.
 	replayFlags = []string{"listen", "patience", "give-up", "hold", "again", "zookeeper", "ttl", "rounds"}
-	// searchFlags are the other flags that shape a search, apart from its faults.
-	searchFlags = []string{"clients", "runs", "time", "isolate"}
+	// searchFlags are the other flags that shape a search, apart from its faults and from the limits that could keep it from them.
+	searchFlags = []string{"clients", "isolate"}
 )
 
 // rerunCommand returns the command line that replays a finding.

@@ -54,6 +54,7 @@ type coverage struct {
 	onlyHolds   bool   // a disconnection is tried only there, because a lost request covers it at a site
 
 	isSerial bool // the runs take place one at a time and in real time, so only a few of the slow probes are affordable
+	triesAll bool // the user has not limited the search
 
 	faults   []action
 	pending  []probe
@@ -217,18 +218,19 @@ func (cov *coverage) probes() (all []probe) {
 			}
 		}
 	}
-	slices.SortStableFunc(all, func(a, b probe) int { return cmp.Compare(a.rank(), b.rank()) })
+	slices.SortStableFunc(all, func(a, b probe) int { return cmp.Compare(cov.rank(a), cov.rank(b)) })
 	return all
 }
 
 // rank orders the probes. The simple faults of the contended calls come first, because a short search may not get further, and
-// their bursts take longest. The faults that have no other schedules follow, so that the remaining probes overlap the slow ones.
-func (p probe) rank() int {
+// their bursts take longest. If every probe will run, the slow ones follow, so that the quick ones overlap them.
+func (cov *coverage) rank(p probe) int {
+	isFlagless := slices.Contains(flaglessFaults, p.action)
 	switch {
-	case p.action == lateRetry:
-		return 3
-	case slices.Contains(flaglessFaults, p.action):
+	case isFlagless && cov.triesAll:
 		return 1
+	case isFlagless, p.action == lateRetry:
+		return 3
 	case p.site.isContended(), p.action == expireInGap:
 		return 0
 	}

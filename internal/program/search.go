@@ -87,6 +87,7 @@ func (ch *checker) searchAll(ctx context.Context, hosts *pool) {
 func (s *search) run(ctx, inquiryCtx context.Context) {
 	coverage := s.findQuickSites(func(tour *strategy) *run { return s.runOne(ctx, tour) })
 	coverage.isSerial = s.overlap() == 1
+	coverage.triesAll = s.Runs <= 0 && s.Time == 0
 	coverage.pending = coverage.probes()
 	s.start = time.Now()
 	s.mu.Lock()

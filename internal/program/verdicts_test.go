@@ -163,7 +163,7 @@ func TestVerdicts(t *testing.T) {
 	t.Run("each bug is found once", func(t *testing.T) {
 		t.Parallel()
 		o := quick("no-recheck+lost-create+timeout-leak")
-		o.AllFaults, o.Runs = true, 100
+		o.AllFaults, o.Runs = true, 0
 		out := mustCheck(t, o)
 		var got []string
 		for _, f := range out.Report(func(*ConfirmedViolation) string { return "" }, course.ChapterNumber).Findings {
