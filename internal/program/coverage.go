@@ -120,13 +120,18 @@ func (ch *checker) findQuickSites(run func(*strategy) *run) coverage {
 func (ch *checker) explore(way route, run func(*strategy) *run) (*tour, *run) {
 	s := ch.tourStrategy(probe{site: site{route: way}})
 	r := run(s)
+	s.tour.isVirtual = r != nil && r.host.isVirtual()
 	s.tour.sites = slices.DeleteFunc(s.tour.sites, s.tour.dependsOnTiming)
 	return s.tour, r
 }
 
 // dependsOnTiming reports whether a later tour might not reach a site; see maxPolledSites.
 func (t *tour) dependsOnTiming(at site) bool {
-	return t.polled && !at.uncontended && at.nth > maxPolledSites
+	limit := maxPolledSites
+	if t.isVirtual {
+		limit = maxVirtualPolledSites
+	}
+	return t.polled && !at.uncontended && at.nth > limit
 }
 
 // losesMessages reports whether the search tries a lost request or a lost reply.

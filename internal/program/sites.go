@@ -19,6 +19,9 @@ const (
 	// timing, so a later run might not get that far.
 	maxPolledSites = 2
 
+	// maxVirtualPolledSites applies in virtual time. It includes a poll that follows one which has shown the client its own znode.
+	maxVirtualPolledSites = 3
+
 	// maxAttempts is how often a probe is tried if its run does not reach the site, as can happen on a busy machine.
 	maxAttempts = 3
 )
@@ -110,6 +113,8 @@ type tour struct {
 
 	sites  []site // that the run has passed
 	polled bool   // a call that the tour follows polls
+
+	isVirtual bool // it has found the sites in virtual time
 
 	waitersHaveClaims bool // a client that waits in the tour has a znode of its own
 
