@@ -29,8 +29,7 @@ func TestExternalEditor(t *testing.T) {
 	t.Parallel()
 	term := startEditor(t, `echo "given $1"; sed 's/^            wait(departure)$/&; return "woken"/' "$2" >"$2.new" && mv "$2.new" "$2"`)
 	term.wait("given --wait")
-	term.wait("queue.star changed")
-	term.wait("thought they held")
+	term.wait("both hold the lock") // the verdict on the edit; it can replace the new run before that is drawn
 	term.press("q")
 	term.expectExit(0)
 	term.checkRestored()
