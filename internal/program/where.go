@@ -156,7 +156,7 @@ func (r *run) locateViolation(v *judge.Violation) {
 				kind = "cause"
 			}
 		}
-		if stacks := r.locations.offline[c.Index]; stacks != nil && has(judge.LeftBehind) {
+		if stacks := r.locations.offline[c.Index]; len(stacks) > 0 && has(judge.LeftBehind) {
 			add("outage", stacks[0])
 		}
 		switch exit := c.process.exitStacks(); {
