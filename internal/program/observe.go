@@ -104,8 +104,9 @@ func (r *run) observeZnodes(c *client) {
 			r.add(e)
 		}
 	}
+	hasChanged := len(r.record.Events) > recorded
 	for _, o := range r.clients {
-		if hasChanged := len(r.record.Events) > recorded; hasChanged && o != c {
+		if hasChanged && o != c {
 			clear(o.polls)
 		}
 	}

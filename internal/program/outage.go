@@ -79,7 +79,7 @@ func (r *run) endOutage() {
 
 // outageOptions returns the steps that the strategy may take during an outage.
 func (s *strategy) outageOptions(r *run) []step {
-	calls := slices.DeleteFunc(r.enabled(), func(st step) bool { return st.action != acquire && st.action != release })
+	calls := slices.DeleteFunc(r.enabled(), func(st step) bool { return !st.action.makesCall() })
 	if s.callsInFault && len(calls) > 0 {
 		return calls
 	}

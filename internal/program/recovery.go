@@ -76,11 +76,10 @@ func (r *run) haveOthersHadTheirTurn() bool {
 	rec := &r.recovery
 	isNewHolder := func(c *client) bool { return c.In(trace.Holding) && c.callStep != rec.holderCall }
 	mayGetFurther := func(c *client) bool {
-		makesCall := func(st step) bool { return st.action == acquire || st.action == release }
 		switch {
 		case c == rec.victim:
 			return false
-		case slices.ContainsFunc(r.possibleSteps(c), makesCall):
+		case Schedule(r.possibleSteps(c)).hasAny(action.makesCall):
 			return true
 		case rec.victim.IsCut: // a waiter may be sitting out the holder's lease
 			return c.Busy() && r.sinceProgress() <= r.patienceFor(c)
@@ -144,5 +143,5 @@ func (rec *recovery) defers(st step) bool {
 	case st.action == serve: // it may reconnect, or its library would give the attempt up
 		return rec.isHeldBack && rec.victim.next().Class == trace.Request
 	}
-	return rec.isHeldBack && (st.action == acquire || st.action == release)
+	return rec.isHeldBack && st.action.makesCall()
 }

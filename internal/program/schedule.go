@@ -97,6 +97,9 @@ func (a action) isScripted() bool {
 	return slices.Contains([]action{openTogether, highSequence, sweep, awaitGiveUp}, a) || slices.Contains(flaglessFaults, a)
 }
 
+// makesCall reports whether the action is one of the calls that a client makes in each round.
+func (a action) makesCall() bool { return a == acquire || a == release }
+
 func (a action) opens() bool { return a == open || a == openTogether }
 
 // passesMessage reports whether the action only lets a client's call proceed, without any delay or fault.
