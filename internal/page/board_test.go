@@ -184,13 +184,6 @@ func TestVerdictSurvivesLeaving(t *testing.T) {
 	b.click("#changed button", "✗ Show the verdict")
 	b.awaitVerdict("failed")
 
-	run(b, chromedp.Evaluate[bool](`history.back(), true`))
-	b.await(`run === own && bench.editor`)
-	expect(b, stageSigns, "○○○○○") // Back has undone the Run, and has changed the work
-
-	run(b, chromedp.Evaluate[bool](`history.forward(), true`))
-	b.awaitVerdict("failed")
-
 	b.navigate(site)
 	b.navigate(site + "own-lock.html?exercise")
 	b.await(`bench.editor`)

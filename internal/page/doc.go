@@ -10,10 +10,10 @@
 // # The playground
 //
 // A playground adds internal/page/worker, the simulator compiled to WebAssembly. Every action there produces a new link, so the
-// browser's Back button acts as undo. Pages insert the simulator's output as text, never as markup.
+// browser's Back button acts as undo, except for a Run in an exercise. Pages insert the simulator's output as text, never as markup.
 //
-// js/work.js owns the learner's code, js/kept.js has its grades and the texts that can be restored, and js/versions.js keeps
-// tabs from overwriting each other's. js/reload.js keeps the history entry whole across a reload.
+// js/work.js owns the learner's code, and js/kept.js lists its earlier texts with their grades. js/versions.js stores both
+// that code and shell sessions so that tabs cannot overwrite each other's. Navigation stores no code.
 // js/simulator.js orders the requests, and interrupts one that nobody is waiting for.
 //
 // The simulator embeds only English, and each page supplies its own translation. A page grades all stages of an

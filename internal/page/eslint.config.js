@@ -6,7 +6,7 @@ export default [
   { ignores: ["dist/", "worker/", "{page,playground}.js"] },
   js.configs.recommended,
   { rules: { eqeqeq: "error", "no-shadow": "error", "no-var": "error", "prefer-const": "error" } },
-  { files: ["bundle.js"], languageOptions: { globals: globals.node } },
+  { files: ["bundle.js", "js/*.test.js"], languageOptions: { globals: globals.node } },
   {
     files: ["js/*.js"],
     languageOptions: { globals: globals.browser },

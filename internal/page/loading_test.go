@@ -135,8 +135,8 @@ func TestNoRequestWaitsForAnUnneededOne(t *testing.T) {
 	b.hangNext("grade")
 	b.click("#actions button", "Run")
 	b.await(`hung`)
-	b.back()
-	b.awaitCode("# grade\n" + right)
+	b.restore("# grade\n" + right)
+	b.click("#actions button", "Run")
 	b.awaitVerdict("passed")
 	b.await(`!$("busy")`)
 }

@@ -583,11 +583,12 @@ function recipe() {
   code(Math.min(place, card - 1));
 }
 
-// closeInnermost undoes the first of these that applies: playback, the recipe and the user's moves. It never leaves the page.
+// closeInnermost undoes the first of these that applies: playback, the recipe and the user's changes to the run.
+// It never leaves the page, nor the run of an edited lock, because Esc has just closed its editor.
 function closeInnermost() {
   if (playback.playing) playback.setPlaying(false);
   else if (document.body.matches(".recipe")) recipe();
-  else if (run.moves || run.origin) document.querySelector("#changed a")?.click();
+  else if (!run.edited || run.changes || run.origin) document.querySelector("#changed a")?.click();
 }
 
 // The actions of the keys; see js/keys.js. Those without a function apply only to a question.

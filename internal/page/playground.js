@@ -1,6 +1,6 @@
 
 // The playground: a reader changes the run or its lock. Whatever comes of it is a run with a link of its own, so the browser's
-// Back undoes it. Runs are performed by the simulator, in a worker.
+// Back undoes it, except for a Run in an exercise. Runs are performed by the simulator, in a worker.
 
 const simulator = new lessonUI.Simulator(say);
 if (own.link?.startsWith("lesson=")) simulator.warmUp({ ask: "ideas", link: own.link, step: Math.ceil(own.steps.length / 2) });
@@ -21,9 +21,9 @@ const wrong = e => make("pre", "bad", e.message);
 
 // History entries. Besides its address, an entry can have these in history.state:
 //   mode     whether the board is open; see js/workbench.js
-//   code     the editor's code; see js/work.js
-//   pending  a link and the text of a lock, while the address waits for the link of their run
-//   halted   why that run has no link, and in haltedText its lock
+//   isEdited whether the learner has changed the work there, so that the editor shows it instead of the address's code
+//   closed   set once the editor has been closed: "played" if the player runs its code, and otherwise "unplayed"
+//   halted   why the code that was run there has no link
 //   from     the link and the state of the entry whose verdict has found this run
 
 const remember = (state, fragment) => history.replaceState({ ...history.state, ...state }, "", fragment);
@@ -50,9 +50,8 @@ const visitAddress = visit;
 visit = async () => {
   leaveEntry();
   const { signal } = navigation;
-  lessonUI.Work.followHistory();
-  const playsFinale = finale?.prepareEntry(addressedLink());
-  const opening = openEntry();
+  const playsFinale = finale && (!location.hash || finale.isStale(addressedLink()));
+  const opening = playsFinale ? openFinale() : openEntry();
   restoreBoard();
   await opening;
   if (playsFinale && !signal.aborted && !awaited && !bench.mode) playFinale();
@@ -61,10 +60,16 @@ visit = async () => {
 // openEntry shows the run of the current history entry.
 function openEntry() {
   const { link, step } = target();
-  if (history.state?.pending) return awaitRun(linkPending);
   if (finale && history.state?.halted) return awaitRun(() => cover(...finale.haltedView(haltReason())));
   const isMove = link.includes(",move=") && link !== own.link && step === undefined; // it opens at its own step, even in the current run
   return isMove ? elsewhere(link) : visitAddress();
+}
+
+// openFinale makes the current history entry play the learner's lock.
+function openFinale() {
+  const { text } = finale;
+  remember({ halted: undefined }, location.pathname + location.search);
+  return text === undefined ? openEntry() : playLock(own.link, text, link => lessonUI.claimLink(link, text));
 }
 
 const haltReason = () => history.state.halted.split("\n")[0];
@@ -88,24 +93,23 @@ async function awaitRun(load) {
     await load({ signal, isBackground: () => Boolean(bench.mode) });
     if (!signal.aborted && !bench.mode) takeKeptSteps();
   } catch (e) {
-    const choices = make("p", "choices", button(say("link.retry"), () => visit()), link("#" + own.link, say("link.leave")));
+    const choices = make("p", "choices", button(say("link.retry"), () => awaitRun(load)), link("#" + own.link, say("link.leave")));
     if (!signal.aborted) cover(wrong(new Error(say("link.failed", { why: e.message }))), choices);
   } finally {
     clearTimeout(patience);
   }
 }
 
-// linkPending puts the link of the entry's code into the address, and opens that run. Code that halts the run leaves the link as it is.
-async function linkPending(options) {
-  const { pending, code } = history.state;
-  const linked = simulator.ask({ ask: "lock", ...pending }, options).then(({ link, halted }) => {
-    if (link && (finale || !code?.isForeign)) lessonUI.claimLink(link, pending.text, code?.lock?.name);
-    remember({ pending: undefined, halted, haltedText: halted && pending.text }, link && "#" + link);
+// playLock replaces the lock of a link, puts the new link into the address, and opens that run. Code that halts the run has no link.
+const playLock = (base, text, onLink) => awaitRun(async options => {
+  const linked = simulator.ask({ ask: "lock", link: base, text }, options).then(({ link, halted }) => {
+    if (link) onLink(link);
+    remember(link ? {} : { halted, isEdited: true }, link && "#" + link);
   });
   linking = linked.catch(() => {});
   await linked;
   return openEntry();
-}
+});
 
 elsewhere = (link, step) => awaitRun(async options => {
   const next = await simulator.ask({ ask: "open", link }, options);
@@ -130,17 +134,20 @@ function changes() {
     return [make("span", "note", say("board.run")), " ", back];
   }
   const before = own.link.split(",");
-  const made = run.link.split(",").filter(p => !before.includes(p) && /^(set|seed|move|lock)=(?!\d+\+do\+)/.test(p)).map(p => {
+  const settings = run.link.split(",").filter(p => !before.includes(p) && /^(set|seed|lock)=/.test(p));
+  const made = settings.map(p => {
     const [key, value] = [p.slice(0, p.indexOf("=")), decodeURIComponent(p.slice(p.indexOf("=") + 1).replaceAll("+", " "))];
-    return { set: value, seed: say("changed.seed", { seed: value }), move: value.replace(/^\d+ ?(complete$|adapt$|inject )?/, ""), lock: run.edited ? say("changed.lock") : "lock=" + value }[key];
-  }).filter(Boolean);
-  if (run.moves) {
-    const scripted = lessonUI.scriptedLink(run);
-    const back = scripted.startsWith(run.link + ",") ? "" : link("#" + scripted, say(scripted.startsWith("lesson=") ? "changed.lesson" : "changed.undo"));
-    return [make("span", "note", [...made, ...lessonUI.latestMoves(run.moves)].join(" · ")), " ", back];
-  }
+    return { set: value, seed: say("changed.seed", { seed: value }), lock: run.edited ? say("changed.lock") : "lock=" + value }[key];
+  });
+  const moves = lessonUI.latestMoves(run);
+  const header = (to, label) => [make("span", "note", [...made, ...moves].join(" · ") || say("changed.other")), " ", link("#" + to, say(label))];
+  const undoLabel = to => to.startsWith("lesson=") ? "changed.lesson" : "changed.undo";
+  const original = lessonUI.originalLink(run.link, own.link);
+  const hasOtherLock = !run.edited && settings.some(p => p.startsWith("lock=")); // without its moves, such a run is still not the lesson
+  if (hasOtherLock) return header(original, undoLabel(original));
+  if (moves.length) return header(lessonUI.scriptedLink(run), undoLabel(run.link));
   if (finale && run.edited && made.length === 1) return []; // the finale has no original but the learner's lock
-  return showsOriginal() || own.others?.includes(run) ? [] : [make("span", "note", made.join(" · ") || say("changed.other")), " ", link("#" + lessonUI.originalLink(run.link, own.link), say("changed.undo"))];
+  return showsOriginal() || own.others?.includes(run) ? [] : header(original, "changed.undo");
 }
 
 // What if
@@ -207,17 +214,29 @@ const hasEdit = link => link !== own.link && link.includes(",files=");
 
 const finale = isFinale() ? new lessonUI.Finale(finaleExercises(), own.link, say) : undefined;
 
+const isExercise = () => Boolean(finale || opensEditor(own) && isOfOwnScenario(addressedLink()));
+
 const bench = new lessonUI.Workbench(say, {
   simulator, finale, dialog, untilDialogCloses, setMode,
   link: addressedLink,
-  starter: () => starter && isOfOwnScenario(addressedLink()) ? { exercise: own.exercise, source: hasEdit(addressedLink()) ? undefined : starter } : undefined,
-  addRun(code) {
-    pushEntry(code.base, { mode: "editor", code, pending: { link: code.base, text: code.text } });
-    openEntry();
+  isExercise,
+  isEdited: () => Boolean(history.state?.isEdited),
+  onEdit: () => history.state?.isEdited || remember({ isEdited: true }), // browsers limit how often a page may write its history
+  starter: () => starter && isOfOwnScenario(addressedLink()) ? { exercise: own.exercise, source: starter, hasCode: hasEdit(addressedLink()) } : undefined,
+  showRun({ base, text, isRepeated, isEdited, onLink }) {
+    if (isRepeated && !awaited) return;
+    if (isRepeated || isExercise()) {
+      leaveEntry();
+      remember({ halted: undefined }, "#" + base);
+    } else {
+      remember({ isEdited: false }); // Back shows the code of the run that is left
+      pushEntry(base, { mode: "editor", isEdited });
+    }
+    playLock(base, text, onLink);
   },
   play({ link, showsLesson }, step) {
-    const { code } = history.state;
-    const state = showsLesson && !finale ? { code: code && { ...code, isRun: true } } : { from: { link: addressedLink(), state: history.state } };
+    const { isEdited } = history.state;
+    const state = showsLesson && !finale ? { isEdited, closed: "played" } : { from: { link: addressedLink(), state: history.state } };
     navigate(link + ",step=" + step, { ...state, mode: "" });
   },
   onVerdict: describe,
@@ -228,11 +247,12 @@ $("now").after(bench.board.element);
 // setMode opens or closes the board, and has the history entry remember that.
 function setMode(mode) {
   remember({ mode });
+  if (!mode && bench.editor) remember({ closed: bench.isUnplayed ? "unplayed" : "played" });
   bench.open(mode);
   playback.setPlaying(false);
   describe();
   if (mode) return;
-  if (finale?.isStale(addressedLink())) visit();
+  if (finale && (awaited || finale.isStale(addressedLink()))) visit();
   else go(place, news);
   $("why").focus({ preventScroll: true });
 }
@@ -243,8 +263,8 @@ const opensEditor = of => of.exercise && (of.exercise.blank || new URLSearchPara
 function restoreBoard() {
   const link = addressedLink();
   const isAnswer = link.startsWith("lesson=") && isOfOwnScenario(link) && hasEdit(link);
-  const isExercise = awaited ? isAnswer && opensEditor(own) : opensEditor(run) && !run.origin;
-  const mode = history.state?.mode ?? (isExercise ? "editor" : "");
+  const startsInEditor = awaited ? isAnswer && opensEditor(own) : opensEditor(run) && !run.origin;
+  const mode = history.state?.mode ?? (startsInEditor ? "editor" : "");
   if (mode) return setMode(mode);
   if (!bench.mode) return;
   bench.open("");
@@ -258,11 +278,11 @@ const edit = () => run.origin && !awaited ? returnToVerdict("editor") : setMode(
 // verify checks the run's lock. Only an edited lock has the same lines in the editor as in the verdict.
 const verify = () => run.origin ? returnToVerdict() : setMode(run.edited ? "editor" : "listing");
 
-const verdictOfRun = () => bench.verdictOfRun(Boolean(history.state?.halted));
+const verdictOfRun = () => bench.verdictOfRun;
 
 // describe says in the header what the run is, and leads back to its verdict or its editor.
 function describe() {
-  const hasLeftEditor = !bench.mode && (history.state?.code || opensEditor(own));
+  const hasLeftEditor = !bench.mode && (history.state?.closed || opensEditor(own));
   const toEditor = hasLeftEditor && !run.origin ? [button(say("work.open"), edit)] : [];
   if (awaited) return fill(changed, ...toEditor);
   const verdict = verdictOfRun();
@@ -271,12 +291,10 @@ function describe() {
 
 // otherLockNotice says at every step if the player does not run the code that the editor has shown.
 function otherLockNotice() {
-  const { code, halted } = history.state ?? {};
-  if (finale || !code?.lock) return [];
+  const { closed, halted } = history.state ?? {};
+  if (finale) return [];
   if (halted) return [make("p", "bad other-lock", say("work.halted", { why: haltReason() }))];
-  const { shown, isExpendable } = new lessonUI.Work(code);
-  const isPlayed = code.isRun ? shown === code.text : isExpendable(shown);
-  return isPlayed ? [] : [make("p", "note other-lock", say("work.unplayed"))];
+  return closed === "unplayed" ? [make("p", "note other-lock", say("work.unplayed"))] : [];
 }
 
 const plainWhy = why;
@@ -307,7 +325,11 @@ if (finale) {
 }
 
 // The work may have changed since Back last showed this page.
-addEventListener("pageshow", e => e.persisted && (finale || history.state?.code) && visit());
+addEventListener("pageshow", e => e.persisted && (finale || bench.mode) && visit());
+
+// A translation opens in a new history entry, so its address must not have code that the learner has typed over.
+const isTypedOver = () => bench.isUnplayed && hasEdit(addressedLink());
+for (const a of document.querySelectorAll("a[hreflang]")) a.onclick = a.onpointerdown = () => { a.hash = isTypedOver() ? "" : address(); };
 
 opens = to => own.home || to.startsWith("#");
 

@@ -34,20 +34,6 @@ func (b *browser) front() *browser {
 	return b
 }
 
-// A workplace is a page on which the learner types work that must not be lost.
-type workplace struct {
-	page  string
-	ready string // a condition
-	text  string // an expression for the work that the page shows
-	write func(b *browser, word string)
-}
-
-var workplaces = []workplace{
-	{"crash-persistent.html?exercise", `typeof bench === "object" && bench.editor`, editorText, writeComment},
-	{"own-lock.zh.html?exercise", `typeof bench === "object" && bench.editor`, editorText, writeComment},
-	{"task-tree.html?course", `document.querySelector("#output p") && !document.body.matches(".busy")`, `document.getElementById("output").textContent`, createZnode},
-}
-
 func writeComment(b *browser, word string) {
 	run(b, chromedp.Evaluate[bool](fmt.Sprintf(`bench.editor.dispatch({ changes: { from: 0, insert: "# %s\n" } }), true`, word)))
 }
@@ -57,37 +43,34 @@ func createZnode(b *browser, word string) {
 	b.paste("create /" + word + "\n")
 }
 
-// open loads the page anew in a tab.
-func (w workplace) open(b *browser, site string) {
-	b.Helper()
-	b.front().navigate("about:blank")
-	b.navigate(site + w.page)
-	b.await(w.ready)
-}
+const (
+	shellReady  = `document.querySelector("#output p") && !document.body.matches(".busy")`
+	shellOutput = `document.getElementById("output").textContent`
+)
 
-// words returns the test's words in the work that a tab shows.
-func (w workplace) words(b *browser) string {
+// sessionWords returns the test's words in the session that a tab shows.
+func (b *browser) sessionWords() string {
 	b.Helper()
-	b.await(w.ready)
-	text := run(b, chromedp.Evaluate[string](w.text))
+	b.await(shellReady)
+	text := run(b, chromedp.Evaluate[string](shellOutput))
 	words := slices.DeleteFunc([]string{"alpha", "bravo", "delta"}, func(word string) bool { return !strings.Contains(text, word) })
 	return strings.Join(words, " ")
 }
 
-// expectVersions checks the words of each version that a tab offers, starting with the one that it shows.
-func (w workplace) expectVersions(b *browser, want ...string) {
+// expectSessions checks the words of each version that a tab offers, starting with the one that it shows.
+func (b *browser) expectSessions(want ...string) {
 	b.Helper()
 	if len(want) == 1 {
 		b.await("!" + versionsQuestion)
 	}
 	for i, words := range want {
 		if i > 0 {
-			before := run(b, chromedp.Evaluate[string](w.text))
+			before := run(b, chromedp.Evaluate[string](shellOutput))
 			b.await(fmt.Sprintf(`%s?.textContent.includes("%d")`, versionsQuestion, len(want)))
 			b.tap(".versions button")
-			b.await(fmt.Sprintf(`%s && %s !== %q`, w.ready, w.text, before))
+			b.await(fmt.Sprintf(`%s && %s !== %q`, shellReady, shellOutput, before))
 		}
-		if got := w.words(b); got != words {
+		if got := b.sessionWords(); got != words {
 			b.Errorf("version %d has %q, want %q", i+1, got, words)
 		}
 	}
@@ -105,54 +88,75 @@ const separateStorage = `if (self === top) {
 	Object.defineProperty(window, "localStorage", { value: items });
 }`
 
-func TestTwoTabsLoseNoWork(t *testing.T) {
-	needSite(t)
-	disk := "file://" + writeSiteFiles(t, `\.js$|^(crash-persistent|own-lock|task-tree)\.`) + "/"
-	t.Parallel() // not earlier, because writing the site changes the process's language
-	for _, c := range []struct {
-		name, site, script string
-		workplaces         []workplace
-	}{
-		{"http", serveSite(t, nil), "", workplaces[:1]},
-		{"disk", disk, "", workplaces[1:]},
-		{"frame", disk, separateStorage, []workplace{workplaces[0], workplaces[2]}},
-	} {
-		for _, w := range c.workplaces {
-			t.Run(c.name+"/"+w.page, func(t *testing.T) {
-				one := startBrowser(t)
-				two := one.newTab()
-				for _, tab := range []*browser{one, two} {
-					tab.beforeEachPage(c.script)
-					w.open(tab, c.site)
-				}
-				expect(one, `Boolean(self.lockstepDisk?.storage)`, c.script != "")
-
-				// Both tabs edit the same text. Each keeps its own through a reload, and offers the other.
-				w.write(one.front(), "alpha")
-				two.front().await(versionsQuestion)
-				w.write(two, "bravo")
-				one.front().await(versionsQuestion)
-				one.reloadPage()
-				w.expectVersions(one, "alpha", "bravo")
-
-				// Both versions outlive their tabs.
-				one.navigate("about:blank")
-				two.navigate("about:blank")
-				three := one.newTab()
-				three.beforeEachPage(c.script)
-				w.open(three, c.site)
-				w.expectVersions(three, "bravo", "alpha")
-				three.tap(".versions button:last-child")
-				w.expectVersions(three, "alpha")
-
-				// A tab that continues the only version leaves nothing to ask about.
-				w.write(three, "delta")
-				three.navigate("about:blank")
-				four := one.newTab()
-				four.beforeEachPage(c.script)
-				w.open(four, c.site)
-				w.expectVersions(four, "alpha delta")
+// withTabs runs a test with each kind of storage. open loads the page in a new tab, and waits for a condition.
+func withTabs(t *testing.T, page, ready string, test func(open func() *browser)) {
+	t.Parallel()
+	for _, c := range []struct{ name, script string }{{"http", ""}, {"disk", ""}, {"frame", separateStorage}} {
+		t.Run(c.name, func(t *testing.T) {
+			site := serveSite(t, nil)
+			if c.name != "http" {
+				site = "file://" + saveSite(t) + "/"
+			}
+			first := startBrowser(t)
+			test(func() *browser {
+				tab := first.newTab().front()
+				tab.beforeEachPage(c.script)
+				tab.navigate(site + page)
+				tab.await(ready)
+				expect(tab, `Boolean(self.lockstepDisk?.storage)`, c.script != "")
+				return tab
 			})
-		}
+		})
 	}
+}
+
+func TestTwoTabsLoseNoSession(t *testing.T) {
+	withTabs(t, "task-tree.html?course", shellReady, func(open func() *browser) {
+		// Both tabs continue the same session. Each keeps its own through a reload, and offers the other.
+		one, two := open(), open()
+		createZnode(one.front(), "alpha")
+		two.front().await(versionsQuestion)
+		createZnode(two, "bravo")
+		one.front().await(versionsQuestion)
+		one.reloadPage()
+		one.expectSessions("alpha", "bravo")
+
+		// Both versions outlive their tabs.
+		one.navigate("about:blank")
+		two.navigate("about:blank")
+		three := open()
+		three.expectSessions("bravo", "alpha")
+		three.tap(".versions button:last-child")
+		three.expectSessions("alpha")
+
+		// A tab that continues the only version leaves nothing to ask about.
+		createZnode(three, "delta")
+		three.navigate("about:blank")
+		open().expectSessions("alpha delta")
+	})
+}
+
+func TestTwoTabsLoseNoText(t *testing.T) {
+	withTabs(t, "crash-persistent.html?exercise", `typeof bench === "object" && bench.editor`, func(open func() *browser) {
+		one, two := open(), open()
+		one.front().setCode("# alpha")
+		two.front().awaitCode("# alpha")
+		two.awaitText("#actions", "Another tab has changed this code")
+		two.capture("followed", "#actions")
+
+		// A duplicate of a tab starts with a copy of its session storage.
+		copied := run(one, chromedp.Evaluate[string](`JSON.stringify({...sessionStorage})`))
+		two.beforeEachPage(`if (!sessionStorage.isCopy) Object.assign(sessionStorage, ` + copied + `, {isCopy: true})`)
+		two.reload()
+		two.setCode("# bravo")
+		one.front().awaitCode("# bravo")
+
+		// A reload does not make another tab.
+		two.front().reload()
+		two.setCode("# delta")
+		one.front().awaitCode("# delta")
+		expect(one, offeredTexts, ":# alpha")
+		one.restore("# alpha")
+		two.front().awaitCode("# alpha")
+	})
 }

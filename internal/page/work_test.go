@@ -19,7 +19,7 @@ import (
 	"lockstep/scenarios"
 )
 
-// This file tests what happens to the learner's code: see js/work.js.
+// This file tests how the pages are connected to js/work.js. The rules themselves are tested in js/work.test.js.
 
 const (
 	spinLock = "def acquire(my):\n    while not create(\"lock-node\", EPHEMERAL):\n        pass\ndef release(my):\n    delete(\"lock-node\")\n"
@@ -29,12 +29,15 @@ const (
 	// shownLock is the code that the finale or the ending shows.
 	shownLock = `document.querySelector("#own-code pre")?.textContent`
 
-	// offeredTexts lists the kind and the text of everything that Restore offers.
+	theirCode = "# theirs\n" + unsortedLock
+
+	// offeredTexts lists the grade and the first line of every text that Restore shows.
 	offeredTexts = `(() => {
 		const restore = document.getElementById("restore");
 		if (!restore.checkVisibility()) return "";
 		restore.click();
-		const all = [...document.querySelectorAll(".kept")].map(kept => kept.dataset.kind + ":" + kept.querySelector("pre").textContent);
+		const firstLine = kept => kept.querySelector("pre").textContent.split("\n")[0];
+		const all = [...document.querySelectorAll(".kept")].map(kept => kept.dataset.result + ":" + firstLine(kept));
 		document.getElementById("about").close();
 		return all.join("|");
 	})()`
@@ -104,13 +107,28 @@ func (b *browser) runUnedited() {
 	b.await(`!document.querySelector("#actions p") && !awaited`)
 }
 
-// restore chooses the first kept text of a kind.
-func (b *browser) restore(kind string) {
+// restore chooses an earlier text, and waits until the editor has it.
+func (b *browser) restore(text string) {
 	b.Helper()
 	b.await(`document.getElementById("restore")?.checkVisibility()`)
 	b.click("#restore", "")
-	b.capture("restore", ".kept")
-	b.click(fmt.Sprintf(".kept[data-kind=%s] button", kind), "")
+	b.capture("restore", "#about h2")
+	run(b, chromedp.Evaluate[bool](fmt.Sprintf(
+		`[...document.querySelectorAll(".kept")].find(kept => kept.querySelector("pre").textContent === %q).querySelector("button").click(), true`, text)))
+	b.awaitCode(text)
+}
+
+// forward is the opposite of back.
+func (b *browser) forward() {
+	b.Helper()
+	run(b, chromedp.Evaluate[bool](`setTimeout(() => history.forward()), true`))
+}
+
+// backToIndex presses Back once, which must leave the page for a screen of the index.
+func (b *browser) backToIndex(fragment string) {
+	b.Helper()
+	b.back()
+	b.await(fmt.Sprintf(`location.hash === %q && document.querySelector(".screen.open")`, fragment))
 }
 
 // serveBothLanguages serves the pages whose names match a pattern in each language, and returns the site's URL. As with
@@ -152,7 +170,7 @@ func (b *browser) capture(name, selector string) {
 	for _, size := range [][2]int64{{375, 553}, {390, 720}, {1280, 800}} {
 		b.do(chromedp.EmulateViewport(size[0], size[1]))
 		run(b, chromedp.Evaluate[bool](fmt.Sprintf(`document.querySelector(%q).scrollIntoView({ block: "center" }), true`, selector)))
-		file := filepath.Join(*screenshots, fmt.Sprintf("work-%s-%d.png", name, size[0]))
+		file := filepath.Join(*screenshots, fmt.Sprintf("%s-%s-%d.png", strings.Split(b.Name(), "/")[0], name, size[0]))
 		if err := os.WriteFile(file, run(b, chromedp.CaptureScreenshot()), 0o666); err != nil {
 			b.Fatal(err)
 		}
@@ -238,62 +256,75 @@ func TestContinueOpensLatestWork(t *testing.T) {
 		b.continueCourse(site)
 		b.awaitCode(second)
 		b.awaitVerdict("failed")
-		expect(b, versionsQuestion+" === null", true)
+		expect(b, offeredTexts, "failed:# second|failed:# first")
 	})
 }
 
-func TestBackUndoesRun(t *testing.T) {
+func TestBackUndoesRunInPlayground(t *testing.T) {
 	inSetting(t, servedDesktop, func(b *browser, site string) {
 		b.navigate(site + "queue.html")
 		b.openEditor()
-		original := b.code()
-		first := strings.Replace(original, "at == 0", "at <= 1", 1)
+		wrong := strings.Replace(b.code(), "at == 0", "at <= 1", 1)
+		first, second, typed := "# first\n"+wrong, "# second\n"+wrong, "# typed\n"+wrong
 		b.submit(first, "failed")
-		b.submit("# second\n"+first, "failed")
+		b.submit(second, "failed")
+		b.setCode(typed)
 		b.back()
 		b.awaitCode(first)
 		b.awaitVerdict("failed")
+		b.awaitText("#actions", "This code is from a link")
+		b.capture("view", "#actions")
 		b.back()
-		b.awaitCode(original)
+		b.await(`run === own`)
+		b.awaitCode(typed)
 		expect(b, hasVerdict, false)
 
-		b.restore("replaced")
-		b.awaitCode("# second\n" + first)
+		b.forward()
+		b.awaitCode(first)
+		b.setCode("# changed\n" + first)
+		b.reload()
+		b.awaitCode("# changed\n" + first)
+		b.restore(typed)
 	})
 }
 
 func TestReloadKeepsRunWhoseLinkArrivesMeanwhile(t *testing.T) {
 	inSetting(t, servedDesktop, func(b *browser, site string) {
 		b.navigate(site + "crash-persistent.html?exercise")
-		original := b.code()
+		mine := "# mine\n" + b.code()
+		b.setCode(mine)
 		run(b, chromedp.Evaluate[bool](`window.old = true, (replace => history.replaceState = (state, title, address) => {
-			if (history.state?.pending && !state.pending) location.reload();
+			if (address?.includes("files=")) location.reload();
 			replace.call(history, state, title, address);
 		})(history.replaceState), true`))
 		b.click("#actions button", "Run")
 		b.await(`!window.old`)
-		b.awaitCode(original)
-		expect(b, `history.state.code.isRun`, true)
+		b.awaitCode(mine)
 		b.awaitVerdict("failed")
 	})
 }
 
-func TestReloadKeepsEntryWhoseAddressChangesMeanwhile(t *testing.T) {
+func TestBackLeavesExerciseWithItsWork(t *testing.T) {
+	own := "# mine\n" + solution(t, course.FinaleExercise())
+	item := course.Find("write.own-lock")
+	chapter := fmt.Sprintf("#chapter-%d", item.Chapter.Number)
 	inSetting(t, servedDesktop, func(b *browser, site string) {
-		b.navigate(site + "queue.html")
-		b.openEditor()
-		wrong := strings.Replace(b.code(), "at == 0", "at <= 1", 1)
-		b.submit(wrong, "failed")
-		const entry = `JSON.stringify([history.state?.mode, history.state?.code?.id])`
-		before := run(b, chromedp.Evaluate[string](entry))
-		run(b, chromedp.Evaluate[bool](`window.old = true, setTimeout(() => {
-			location.reload();
-			history.replaceState(history.state, "", "#" + run.link + ",step=3");
-		}), true`))
-		b.await(`!window.old`)
-		b.awaitCode(wrong)
-		expect(b, fmt.Sprintf(`%s === %q`, entry, before), true)
-		expect(b, `location.hash.endsWith(",step=3")`, true)
+		b.navigate(site + "index.html" + chapter)
+		b.leave(itemLink(item) + `.click()`)
+		b.submit(unsortedLock, "failed")
+		b.submit(own, "passed")
+		b.backToIndex(chapter)
+		b.forward()
+		b.awaitCode(own)
+		b.awaitVerdict("passed")
+		b.backToIndex(chapter)
+
+		b.leave(itemLink(course.FinaleExercise()) + `.click()`)
+		b.awaitCode(own)
+		b.capture("harden", "#actions")
+		b.navigate(site + "index.html#end")
+		b.expectDownload(own)
+		b.capture("ending", "#download")
 	})
 }
 
@@ -337,7 +368,8 @@ func TestEditInFinaleIsDownloaded(t *testing.T) {
 	inSetting(t, servedDesktop, func(b *browser, site string) {
 		b.navigate(site + "harden.html?exercise")
 		b.setCode(unfenced)
-		b.navigate(site + "finale.html?finale")
+		b.navigate(site + "index.html#end")
+		b.follow("#finale", "Start the finale")
 		b.awaitText(".parts .bad", "deposit lost")
 		b.openEditor()
 		b.awaitCode(unfenced)
@@ -349,9 +381,11 @@ func TestEditInFinaleIsDownloaded(t *testing.T) {
 		expect(b, shownLock, right)
 		b.capture("finale", "#grade")
 
-		b.navigate(site + "index.html#end")
+		b.backToIndex("#end")
+		b.await(fmt.Sprintf(`%s === %q`, shownLock, right))
 		b.expectDownload(right)
 		b.expectDownloadNote("Harden your lock", "It passed")
+		b.capture("ending", "#download")
 		b.follow("#finale", "Start the finale")
 		b.await(fmt.Sprintf(`%s === %q`, shownLock, right))
 		b.navigate(site + "harden.html?exercise")
@@ -359,25 +393,63 @@ func TestEditInFinaleIsDownloaded(t *testing.T) {
 	})
 }
 
-func TestBackChangesTheDownload(t *testing.T) {
-	right, broken := hardenedLock(t), "# broken\n"+unsortedLock
+func TestFinaleEditorStaysWithItsExercise(t *testing.T) {
+	own, hardened := "# mine\n"+unsortedLock, hardenedLock(t)
 	inSetting(t, servedDesktop, func(b *browser, site string) {
+		b.navigate(site + "own-lock.html?exercise")
+		b.setCode(own)
 		b.navigate(site + "harden.html?exercise")
-		b.submit(right, "passed")
-		b.submit(broken, "failed")
-		b.back()
-		b.awaitCode(right)
-		b.awaitVerdict("passed")
-		b.navigate(site + "index.html#end")
-		b.expectDownload(right)
-		b.expectDownloadNote("Harden your lock", "It passed")
+		b.setCode(hardened)
+		b.navigate(site + "finale.html?finale")
+		b.openEditor()
+		b.awaitCode(hardened)
+		task := b.text("#guide p")
+		b.click("#actions button", "Reset")
+		b.awaitCode(own)
+		b.click("#actions button", "Close")
+		b.await(fmt.Sprintf(`%s === %q`, shownLock, own))
+		b.openEditor()
+		b.awaitText("#guide p", task)
+		b.capture("reopened", "#actions")
+		b.restore(hardened)
+		b.navigate(site + "own-lock.html?exercise")
+		b.awaitCode(own)
+	})
+}
 
-		b.navigate(site + "harden.html?exercise")
-		b.awaitCode(right)
-		b.restore("replaced")
-		b.awaitCode(broken)
-		b.restore("passed")
-		b.awaitCode(right)
+func TestFinaleWithBundledLockCompletesNothing(t *testing.T) {
+	inSetting(t, servedDesktop, func(b *browser, site string) {
+		b.navigate(site + "finale.html?finale")
+		b.openEditor()
+		b.runUnedited()
+		b.awaitVerdict("passed")
+		expect(b, offeredTexts, "")
+		b.navigate(site + fmt.Sprintf("index.html#chapter-%d", course.FinaleExercise().Chapter.Number))
+		expect(b, marksExpr+`.filter(mark => mark.includes("harden")).join()`, "")
+		b.capture("chapter", ".screen.open .items")
+	})
+}
+
+func TestSecondResetLosesNothing(t *testing.T) {
+	link := linkWith(t, "own-lock", theirCode)
+	inSetting(t, phoneOnDisk, func(b *browser, site string) {
+		b.navigate(site + "own-lock.html?exercise")
+		start, mine := b.code(), "# mine\n"+unsortedLock
+		b.setCode(mine)
+		b.click("#actions button", "Reset")
+		b.setCode(" " + start)
+		b.click("#actions button", "Reset")
+		b.restore(mine)
+
+		b.navigate("about:blank")
+		b.navigate(site + "own-lock.html?exercise#" + link)
+		b.awaitCode(theirCode)
+		b.setCode("# changed\n" + theirCode)
+		b.reload()
+		b.awaitCode("# changed\n" + theirCode)
+		b.click("#actions button", "Reset")
+		b.restore(mine)
+		b.restore("# changed\n" + theirCode)
 	})
 }
 
@@ -412,7 +484,7 @@ func TestEditOfTheirLinkSurvivesChangeOfLanguage(t *testing.T) {
 	b.setCode("# changed\n" + theirCode)
 	b.switchLanguage()
 	b.awaitCode("# changed\n" + theirCode)
-	expect(b, offeredTexts, "replaced:# mine")
+	expect(b, offeredTexts, ":# mine")
 }
 
 func TestResetKeepsWorkForLaterVisit(t *testing.T) {
@@ -433,12 +505,11 @@ func TestResetKeepsWorkForLaterVisit(t *testing.T) {
 		later.navigate(site + "crash-persistent.html?exercise")
 		later.awaitCode(start)
 		later.capture("reset", "#actions")
-		later.restore("passed")
-		later.awaitCode(right)
+		expect(later, offeredTexts, ":# draft|passed:# right")
+		later.restore(right)
 		later.click("#actions button", "Undo")
 		later.awaitCode(start)
-		later.restore("replaced")
-		later.awaitCode("# draft\n" + start)
+		later.restore("# draft\n" + start)
 	})
 }
 
@@ -513,7 +584,7 @@ func TestFinaleShowsGradeOfItsOwnLock(t *testing.T) {
 		b.click("#grade a", "See why")
 		b.await(`location.pathname.endsWith("harden.html")`)
 		b.submit(right, "passed")
-		run(b, chromedp.Evaluate[bool](`setTimeout(() => history.go(-2)), true`))
+		b.back()
 		b.awaitText("#grade", "Your answer passes")
 		expect(b, countExpr(".parts .bad"), 0)
 
@@ -543,8 +614,7 @@ func TestGradeBelongsToOneText(t *testing.T) {
 func TestEarlierStorageKeepsEveryDraft(t *testing.T) {
 	t.Parallel()
 	const name = "crash-persistent.persistent.star"
-	site, w := serveSite(t, nil), workplaces[0]
-	b := startBrowser(t)
+	site, b := serveSite(t, nil), startBrowser(t)
 	b.navigate(site)
 	b.setStorage(map[string]string{
 		"lockstep.position":                    "fix.crash-persistent",
@@ -555,31 +625,9 @@ func TestEarlierStorageKeepsEveryDraft(t *testing.T) {
 		"lockstep.version." + name + ",17,0.5": "# delta",
 	})
 	b.continueCourse(site)
-	w.expectVersions(b, "alpha", "delta")
-	b.restore("older")
 	b.awaitCode("# alpha")
-	b.restore("older")
-	b.awaitCode("# bravo")
-}
-
-// In release 76f5a367, the learner has run a lock, typed, closed the page, opened it again and typed.
-func TestEarlierDraftOverLinkIsNoSecondVersion(t *testing.T) {
-	t.Parallel()
-	const name = "harden.queue-complete.star"
-	site, b := serveSite(t, nil), startBrowser(t)
-	b.navigate(site)
-	b.setStorage(map[string]string{
-		"lockstep.answer." + name:              `{"link": "lesson=harden,files=x", "text": "# run", "results": ["passed", "passed"]}`,
-		"lockstep.draft." + name + ",files=x":  "# typed",
-		"lockstep.draft." + name:               "# typed again",
-		"lockstep.version." + name + ",17,0.5": "# typed again",
-	})
-	b.navigate(site + "index.html#end")
-	b.expectDownload("# typed again")
-	b.navigate(site + "harden.html?exercise")
-	b.awaitCode("# typed again")
-	expect(b, versionsQuestion+" === null", true)
-	expect(b, offeredTexts, "passed:# run|older:# typed")
+	b.restore("# bravo")
+	b.restore("# delta")
 }
 
 // Release 65aca8ade kept the code that was last run apart from the work. It also made a version of a draft that was a starter.
@@ -601,6 +649,5 @@ func TestEarlierAnswersOpenWhole(t *testing.T) {
 	b.awaitCode("# reset since")
 	b.navigate(site + "crash-persistent.html?exercise")
 	b.awaitCode("# typed")
-	expect(b, versionsQuestion+" === null", true)
-	expect(b, offeredTexts, "older:# run")
+	expect(b, offeredTexts, "failed:# run")
 }

@@ -18,14 +18,14 @@ exhaustive: ## a layout, a lesson, a challenge or the simulator
 cores: ## state that the cases of a check share, such as a recipe's
 	go test -race ./cmd/lockstep -run '^TestReportIsTheSameOnAnyNumberOfCores$$' -count=1 -timeout 1h
 
-# work makes random sequences of edits, Runs, reloads, links and tabs in a browser, and checks after each what becomes of the code.
-#   make long SUITE=work SEQUENCES=50
-work: SEQUENCES = 12
+# work tries more random sequences of edits, Runs, visits and tabs, and then the browser tests at both sizes, served and from disk.
+#   make long SUITE=work SEQUENCES=5000
+work: SEQUENCES = 500
 work: ## how the browser keeps the learner's code
 	$(MAKE) simulator
-	go test ./internal/page -run '^TestWorkFollowsItsRules$$' -count=1 -timeout 2h -work.seeds=$(SEQUENCES) -work.actions=60
+	SEQUENCES=$(SEQUENCES) go test ./internal/page -run '^TestWorkRules$$' -count=1
 	go test ./internal/page -count=1 -timeout 2h -work.everywhere \
-	  -run 'Spinning|ContinueOpens|BackUndoes|ReloadKeeps|TestFinale|LinkIsNotOverwritten|Predictions|DrivenRunEnds|SearchSurvives'
+	  -run 'Spinning|ContinueOpens|BackUndoes|BackLeaves|ReloadKeeps|Reset|TestFinale|LinkIsNotOverwritten|Predictions|DrivenRunEnds|SearchSurvives'
 
 # differential checks generated recipes with both of the checker's engines and compares the verdicts.
 #   make long SUITE=differential RECIPES=200

@@ -218,13 +218,12 @@ function locate(state, { line, column, message, warning }) {
 }
 
 /**
- * Replaces the whole text as one step that can be undone, and focuses the editor.
+ * Replaces the whole text as one step that can be undone.
  * @param {EditorView} view
  * @param {string} text
  */
 export function replaceText(view, text) {
   view.dispatch({ changes: { from: 0, to: view.state.doc.length, insert: text }, annotations: isolateHistory.of("full") });
-  view.focus();
 }
 
 /** @type {Record<string, string>} CodeMirror's names for the parts of a key's name in the table */

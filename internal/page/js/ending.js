@@ -1,8 +1,8 @@
 // The ending of the course offers the learner's own lock as a file, for the finale on real servers.
 
+import { firstWork } from "./answers.js";
 import { byId } from "./dom.js";
 import { gradeOf } from "./kept.js";
-import { firstWork } from "./work.js";
 
 /** Offers the lock that the finale plays, with its code and its grade. Without one, the ending runs the bundled lock. */
 export function offerOwnLock() {

@@ -1,10 +1,12 @@
 // Plays the learner's lock in the finale, and grades it. It is the lock that ending.js offers for download, and no other lock's
 // result is shown in its place.
 
+import { firstWork, isBegun } from "./answers.js";
 import { html } from "./dom.js";
-import { isOwnLink, isRunOf, saveGrade, savePass, summarize } from "./kept.js";
+import { summarize } from "./grade.js";
+import { saveGrade } from "./kept.js";
+import { isOwnLink, isRunOf } from "./own-links.js";
 import { finaleGradeView } from "./parts.js";
-import { firstWork } from "./work.js";
 
 /**
  * pagedata.FinaleExercise in Go, with the address of its editor.
@@ -46,14 +48,20 @@ export class Finale {
     return firstWork(this.#exercises);
   }
 
+  /** The code that the finale plays, or undefined for the bundled lock. */
+  get text() {
+    return this.#work?.text;
+  }
+
   /**
-   * Returns the exercise whose work the finale's editor changes, and the work that remains if that is reset.
+   * Returns the exercise whose work the finale's editor changes, that work, and the work that remains if it is reset. A Reset
+   * does not change the exercise, so the editor can still restore what it has replaced.
    * @returns {{link: string, text?: string, earlier?: string}}
    */
   get edited() {
-    const { exercise = this.#exercises[0], text } = this.#work ?? {};
-    const earlier = firstWork(this.#exercises.slice(this.#exercises.indexOf(exercise) + 1));
-    return { link: linkOf(exercise), text, earlier: earlier?.text };
+    const index = Math.max(0, this.#exercises.findIndex(isBegun));
+    const [exercise, ...before] = this.#exercises.slice(index);
+    return { link: linkOf(exercise), text: firstWork([exercise])?.text, earlier: firstWork(before)?.text };
   }
 
   /**
@@ -61,25 +69,13 @@ export class Finale {
    * @param {string} link in the address
    */
   isStale(link) {
-    const { name = "", text } = this.#work ?? {};
-    const { pending, halted, haltedText } = history.state ?? {};
-    if (pending) return pending.text !== text;
-    if (halted) return haltedText !== text;
+    const { text } = this;
+    const { halted, isEdited } = history.state ?? {};
+    if (halted) return true; // the address does not say which code has halted
     const isBundled = lockOf(link) === lockOf(this.#link);
-    if (!isBundled && !isOwnLink(name, link)) return false; // another person's lock, or a counterexample
+    const isOwn = isBundled || isEdited || isOwnLink(link);
+    if (!isOwn) return false; // another person's lock, or a counterexample
     return text === undefined ? !isBundled : !isRunOf(link, text);
-  }
-
-  /**
-   * Prepares the current history entry to play the learner's lock, unless it does already. It reports whether it has done so.
-   * @param {string} link in the address
-   */
-  prepareEntry(link) {
-    if (location.hash && !this.isStale(link)) return false;
-    const work = this.#work;
-    const pending = work && { link: this.#link, text: work.text };
-    history.replaceState({ ...history.state, pending, halted: undefined }, "", location.pathname + location.search);
-    return true;
   }
 
   /**
@@ -124,7 +120,7 @@ export class Finale {
     const work = this.#work;
     if (!work) return [html("p", { class: "bad" }, why)];
     const { exercise, name, text } = work;
-    saveGrade(name, text, { halted: why });
+    saveGrade(name, text, { halted: why, language: document.documentElement.lang });
     return [
       html("p", { id: "halted", class: "bad" }, this.#say("finale.halted", { exercise: exercise.title, why })),
       html("p", {}, html("a", { href: exercise.address }, this.#say("work.open"))),
@@ -153,7 +149,6 @@ export class Finale {
       grade => {
         this.#grades.set(key, grade);
         saveGrade(name, text, summarize(grade));
-        if (grade.solved) savePass(name, text, false);
         view.replaceWith(finaleGradeView(grade, exercise, this.#say));
       },
       error => {

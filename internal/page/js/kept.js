@@ -1,125 +1,85 @@
-// What the site remembers beside the learner's work: texts that can be restored, grades, and which links are the learner's own.
+// The list of a lock's earlier texts. It consists of the texts that were run, and of every version but the newest, which is the work.
 
+import { checksum } from "./checksum.js";
 import { siteStore } from "./local.js";
+import { storedVersions, timeAfter } from "./versions.js";
+
+/** @import { Grade } from "./grade.js" */
+
+/** @typedef {import("./versions.js").Version & {grade?: Grade}} Kept */
+
+/** The number of run texts that the list keeps, and also of replaced ones. */
+const limit = 30;
+
+export const runPrefix = "lockstep.run.";
+
+/** @type {(name: string, text: string) => string} */
+export const runKey = (name, text) => `${runPrefix}${name},${checksum(text)}`;
+
+/** @type {(a: Kept, b: Kept) => number} */
+const newestFirst = (a, b) => b.time - a.time;
+
+/** @type {(kept: Kept, index: number, all: Kept[]) => boolean} */
+const isDistinct = ({ text }, index, all) => text.trim() !== "" && all.findIndex(other => other.text === text) === index;
+
+/** @type {(name: string) => Kept[]} newest first, without damaged entries */
+export const storedRuns = name =>
+  siteStore.keys(`${runPrefix}${name},`)
+    .map(key => ({ ...siteStore.getObject(key), key }))
+    .filter(run => typeof run.text === "string")
+    .sort(newestFirst);
+
+/** @param {string} name */
+export const lastPassed = name => storedRuns(name).find(run => run.grade?.result === "passed");
+
+/** @type {(name: string, text: string) => Grade | undefined} */
+export const gradeOf = (name, text) => siteStore.getObject(runKey(name, text))?.grade;
 
 /**
- * @typedef {object} Grade
- * @property {string} [result]
- * @property {string[]} [stages] their results
- * @property {string[]} [notes] about a pass
- * @property {string} [halted] why the lock cannot play the finale
- * @property {string} [language] of those texts
+ * Returns the list, newest first.
+ * @param {string} name
+ * @param {boolean} withWork whether to include the work, which an editor that shows a link lacks
+ * @returns {Kept[]}
  */
-
-/**
- * Returns the CRC-32 of a text, as pagedata.Checksum does in Go.
- * @param {string} text
- */
-export function checksum(text) {
-  const polynomial = 0xedb88320;
-  let sum = ~0;
-  for (const byte of new TextEncoder().encode(text)) {
-    sum ^= byte;
-    for (let bit = 0; bit < 8; bit++) sum = (sum >>> 1) ^ (sum & 1 ? polynomial : 0);
-  }
-  return (~sum >>> 0).toString(16);
+export function earlierTexts(name, withWork) {
+  const all = [...storedRuns(name), ...storedVersions(name).slice(withWork ? 0 : 1)];
+  return all.sort(newestFirst).filter(isDistinct).map(kept => ({ ...kept, grade: gradeOf(name, kept.text) }));
 }
 
 /**
- * Returns one stored value.
- *
- *   - replaced: the newest typed text that something other than typing has replaced
- *   - revisited: the checksum of the work, if Back, Forward or a restore of the passing answer has brought it
- *   - graded, passed: the text that was last graded and the last passing answer, each with its grade
- *   - address: the link at which the work was last changed
- *   - link: the checksum of the learner's text that a link runs
- * @param {"replaced" | "revisited" | "graded" | "passed" | "address" | "link"} kind
- * @param {string} name of a lock or, for a link, its identity
- */
-export function slot(kind, name) {
-  const key = `lockstep.${kind}.${name}`;
-  return {
-    get: () => siteStore.get(key),
-    set: (/** @type {string} */ value) => siteStore.set(key, value),
-
-    /** @returns {{text?: string, grade?: Grade}} */
-    answer: () => siteStore.getObject(key) ?? {},
-  };
-}
-
-/**
- * Returns the stored grade of a text.
+ * Notes that a text is run now.
  * @param {string} name
  * @param {string} text
  */
-export const gradeOf = (name, text) => [slot("graded", name).answer(), slot("passed", name).answer()].find(one => one.text === text)?.grade;
+export function saveRun(name, text) {
+  siteStore.set(runKey(name, text), JSON.stringify({ text, time: timeAfter(storedRuns(name)), grade: gradeOf(name, text) }));
+  prune(name);
+}
 
 /**
- * Adds to the stored grade of a text.
+ * Adds to the grade of a text. That does not move it up the list, because every visit grades the work again.
  * @param {string} name
  * @param {string} text
  * @param {Grade} grade
  */
 export function saveGrade(name, text, grade) {
-  const language = document.documentElement.lang;
-  slot("graded", name).set(JSON.stringify({ text, grade: { ...gradeOf(name, text), ...grade, language } }));
+  const key = runKey(name, text);
+  if (!siteStore.getObject(key)) saveRun(name, text);
+  const run = siteStore.getObject(key);
+  siteStore.set(key, JSON.stringify({ ...run, grade: { ...run.grade, ...grade } }));
 }
 
 /**
- * Keeps a graded text as the last passing answer. One that has only been revisited is older than that, unless it is run again.
- * @param {string} name
- * @param {string} text
- * @param {boolean} isRunAgain
- */
-export function savePass(name, text, isRunAgain) {
-  if (!isRunAgain && slot("revisited", name).get() === checksum(text)) return;
-  slot("passed", name).set(JSON.stringify({ text, grade: gradeOf(name, text) }));
-}
-
-/**
- * Returns the part of a verdict that is stored.
- * @param {import("./verdict.js").Verdict} verdict
- * @returns {Grade}
- */
-export function summarize({ result, guide, notes = [], warnings = [] }) {
-  return { result, stages: guide.stages?.map(stage => stage.result), notes: result === "passed" ? [...notes, ...warnings] : [] };
-}
-
-/**
- * Identifies the lesson and the lock of a link, whatever its moves and its step.
- * @param {string} link
- */
-const identityOf = link => checksum(link.split(",").filter(field => /^(lesson|lock|files)=/.test(field)).join());
-
-/**
- * Notes that a link runs the learner's own text, so that a bookmark of it opens their work.
- * @param {string} link
- * @param {string} text
- * @param {string} [name] of the lock whose editor has moved to that link
- */
-export function claimLink(link, text, name) {
-  slot("link", identityOf(link)).set(checksum(text));
-  if (name) slot("address", name).set("");
-}
-
-/**
- * Notes that the learner has changed their work at the current address. If that is another person's link, it opens the work
- * until the learner moves on, so that a change of language does.
+ * Removes what the list no longer keeps. The texts of earlier releases stay, because it is not known which of them are the latest.
  * @param {string} name
  */
-export const claimAddress = name => slot("address", name).set(identityOf(location.hash.slice(1)));
-
-/** @type {(link: string, text: string) => boolean} */
-export const isRunOf = (link, text) => slot("link", identityOf(link)).get() === checksum(text);
-
-/**
- * Reports whether a link is the learner's own, and not another person's.
- * @param {string} name
- * @param {string} link
- * @param {string} [linked] the code in the link, by which one from an earlier release is recognized
- */
-export function isOwnLink(name, link, linked) {
-  const identity = identityOf(link);
-  const isAnswer = linked !== undefined && [slot("graded", name), slot("passed", name)].some(one => one.answer().text === linked);
-  return isAnswer || slot("link", identity).get() !== null || slot("address", name).get() === identity;
+export function prune(name) {
+  const [work, ...replaced] = storedVersions(name);
+  const runs = storedRuns(name);
+  const versions = [work, ...replaced.filter(isDistinct).slice(0, limit)];
+  const gradesOfVersions = runs.filter(run => versions.some(version => version?.text === run.text));
+  const keys = [...versions, ...gradesOfVersions, ...runs.slice(0, limit), lastPassed(name)].map(kept => kept?.key);
+  for (const { key, time } of [...replaced, ...runs]) {
+    if (time > 0 && !keys.includes(key)) siteStore.remove(key);
+  }
 }

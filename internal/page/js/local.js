@@ -1,8 +1,8 @@
 // The storage that a site's pages share. It is the browser's local storage, unless disk-client.js has replaced it.
 
 /**
- * @typedef {Pick<Storage, "getItem" | "setItem" | "removeItem">} Items
- * @typedef {Items & {keys: () => string[]}} FrameStorage
+ * @typedef {Pick<Storage, "getItem" | "setItem" | "removeItem"> & {keys: () => string[]}} FrameStorage
+ * @typedef {Storage | FrameStorage} Items
  */
 
 /**
@@ -14,7 +14,7 @@
  */
 
 /** The page's bundles are separate, so they share the Disk through the global object. */
-export const globals = /** @type {typeof self & {lockstepDisk?: Disk}} */ (self);
+export const globals = /** @type {typeof globalThis & {lockstepDisk?: Disk}} */ (globalThis);
 
 /**
  * Returns the storage. Like any use of it, this throws if the browser forbids storage.
@@ -75,6 +75,32 @@ export class Store {
     }
   }
 
+  /**
+   * Reports whether a key's value could not be stored.
+   * @param {string} key
+   */
+  isInMemory(key) {
+    return this.#unstored.has(key);
+  }
+
+  /**
+   * Returns the keys that have a prefix.
+   * @param {string} prefix
+   */
+  keys(prefix) {
+    return [...new Set([...this.#storedKeys(), ...this.#unstored.keys()])].filter(key => key.startsWith(prefix));
+  }
+
+  /** @returns {string[]} */
+  #storedKeys() {
+    try {
+      const area = this.#area();
+      return typeof area.keys === "function" ? area.keys() : Object.keys(area);
+    } catch {
+      return [];
+    }
+  }
+
   /** @param {string} key */
   remove(key) {
     this.#unstored.delete(key);
@@ -101,15 +127,3 @@ export const siteStore = new Store(local);
 
 /** What one tab keeps across its pages and reloads. */
 export const tabStore = new Store(() => sessionStorage);
-
-/**
- * Returns the keys of the site's storage that have a prefix.
- * @param {string} prefix
- */
-export function keysWith(prefix) {
-  try {
-    return (globals.lockstepDisk?.storage?.keys() ?? Object.keys(localStorage)).filter(key => key.startsWith(prefix));
-  } catch {
-    return [];
-  }
-}

@@ -1,7 +1,7 @@
 // The table of a script's parts, as in the finale.
 
 import { html } from "./dom.js";
-import { summarize } from "./kept.js";
+import { summarize } from "./grade.js";
 
 /**
  * parttable.Table in Go. The first note is the caveat, and the others lead to the command.

@@ -1,7 +1,5 @@
 // The modules of a lesson page that has the simulator. page.js and playground.js use them through the global lessonUI.
 
-import "./reload.js"; // first, because the other modules read the history entry
-
 export * from "./lesson.js";
 export { latestMoves, scriptedLink } from "./changes.js";
 export { taskView } from "./exercise.js";
@@ -9,6 +7,5 @@ export { Finale } from "./finale.js";
 export { MoveMenu } from "./menu.js";
 export { isCanceled, Simulator } from "./simulator.js";
 export { verdictSign } from "./verdict.js";
-export { claimLink } from "./kept.js";
-export { Work } from "./work.js";
+export { claimLink } from "./own-links.js";
 export { Workbench } from "./workbench.js";

@@ -6,10 +6,10 @@ import { byId, formatter, html } from "./dom.js";
 import { LivePicture } from "./picture.js";
 import { markCompleted } from "./progress.js";
 import { Prompt } from "./prompt.js";
+import { SessionVersions } from "./shell-versions.js";
 import { isCanceled, Simulator } from "./simulator.js";
 import { latestState, loadState, saveState } from "./storage.js";
 import { highlightCommand, markCommands } from "./syntax.js";
-import { addVersion, storedVersions, Versions } from "./versions.js";
 import { bringIntoView } from "./window.js";
 
 /**
@@ -56,30 +56,12 @@ const nextTask = /** @type {HTMLAnchorElement} */ (byId("next"));
 const picture = new LivePicture(byId("picture"));
 const simulator = new Simulator(message);
 
-const latest = latestState(storageKey);
-const isKept = latest === undefined || isExpendable(latest) || storedVersions(storageKey).some(({ text }) => text === latest);
-if (!isKept) addVersion(storageKey, latest); // earlier releases stored no versions
-
-/** @type {import("./versions.js").Subject} */
-const session = { name: storageKey, own: JSON.stringify(stored), get shown() { return this.own; }, isExpendable, adopt };
-const versions = new Versions(session, message);
+const versions = new SessionVersions({ name: storageKey, own: JSON.stringify(stored), latest: latestState(storageKey), adopt }, message);
 document.querySelector(".course, #brief")?.before(versions.element);
 
 field.value = (stored.draft ?? "") + field.value; // the user may have typed before this script was loaded
 const prompt = new Prompt(field, { submit, complete, cancel: () => waiting.splice(1), change: store });
 prompt.history = stored.history ?? [];
-
-/**
- * Reports whether a stored session has nothing that the user typed.
- * @param {string} text
- */
-function isExpendable(text) {
-  try {
-    return Object.values(JSON.parse(text)).every(part => part.length === 0);
-  } catch {
-    return true; // it is damaged
-  }
-}
 
 /** Whether the page is about to reload with another session, which this one must not overwrite. */
 let replaced = false;
@@ -97,7 +79,7 @@ function adopt(text) {
 function store() {
   if (replaced) return;
   const text = sessionJSON();
-  if (text !== session.own) versions.edit(text);
+  versions.edit(text);
   saveState(storageKey, text);
   byId("waiting").textContent = waiting.map(line => `> ${line}`).join("\n");
 }

@@ -1,60 +1,95 @@
-// Converts the code that earlier releases stored to the form of work.js. An entry is removed only once its text is safe.
+// Converts the code that earlier releases stored to the form of work.js and kept.js. An entry is removed only once its text is safe.
 
-import { slot } from "./kept.js";
-import { keysWith, siteStore } from "./local.js";
-import { addVersion, storedNames, storedVersions } from "./versions.js";
+import { checksum } from "./checksum.js";
+import { runKey, storedRuns } from "./kept.js";
+import { siteStore } from "./local.js";
+import { addVersion, storedVersions, versionPrefix } from "./versions.js";
 
-/** The code that was last run, with its grade or, before that, only the results of its stages. */
-const answerPrefix = "lockstep.answer.";
+/** @import { Grade } from "./grade.js" */
 
-/** A draft's key has the name of the work, followed by a comma and the files of a link if it was typed over that link's code. */
-const draftPrefix = "lockstep.draft.";
+/** Returns the name of each stored version. */
+export const storedNames = () => siteStore.keys(versionPrefix).map(key => key.slice(versionPrefix.length).split(",")[0]);
 
-/** Turns the latest draft of each lock into its newest version, and each answer into a grade. */
-export function upgradeStorage() {
-  for (const key of keysWith(draftPrefix).filter(other => !other.includes(","))) {
-    if (addVersion(key.slice(draftPrefix.length), siteStore.get(key) ?? "")) siteStore.remove(key);
-  }
-  for (const key of keysWith(answerPrefix)) {
-    if (upgradeAnswer(key.slice(answerPrefix.length), siteStore.getObject(key) ?? {})) siteStore.remove(key);
-  }
+/**
+ * Gives a lock without versions an empty one, which stands for no work. Its list can then grow, and its name can be found.
+ * @param {string} name
+ */
+const register = name => storedVersions(name).length > 0 || addVersion(name, "");
+
+/** @type {(name: string, text: string) => boolean} */
+const addReplaced = (name, text) => register(name) && siteStore.set(`${versionPrefix}${name},0,${checksum(text)}`, text);
+
+/**
+ * @param {string} name
+ * @param {{text?: unknown, grade?: Grade}} [run]
+ */
+function addRun(name, { text, grade } = {}) {
+  if (typeof text !== "string") return true; // the entry is damaged
+  const key = runKey(name, text);
+  const isKnown = siteStore.getObject(key) && !siteStore.isInMemory(key);
+  return register(name) && (isKnown || siteStore.set(key, JSON.stringify({ text, time: 0, grade })));
 }
 
 /**
- * Stores an answer as the work if there is none, and otherwise among the older drafts. It reports whether that has succeeded.
+ * Converts the code that was last run, with its grade or, before that, only the results of its stages. It is the work if there is none.
  * @param {string} name
- * @param {{text?: unknown, grade?: import("./kept.js").Grade, results?: string[]}} answer
+ * @param {{text?: unknown, grade?: Grade, results?: string[]}} [answer]
  */
-function upgradeAnswer(name, { text, results, grade }) {
-  if (typeof text !== "string") return true;
+function upgradeAnswer(name, { text, results, grade } = {}) {
+  if (typeof text !== "string") return true; // the entry is damaged
   const hasPassedStages = Array.isArray(results) && results.length > 0 && results.every(result => result === "passed");
   grade ??= { result: hasPassedStages ? "passed" : undefined, stages: results };
-  const answer = JSON.stringify({ text, grade });
-  if (!slot("graded", name).set(answer)) return false;
-  if (grade.result === "passed" && !slot("passed", name).set(answer)) return false;
 
   // The answer to an exercise that continues another may be an unedited copy of the work there.
-  const isStored = storedNames().flatMap(storedVersions).some(version => version.text === text);
-  if (isStored) return true;
-  return storedVersions(name).length === 0 ? addVersion(name, text) : siteStore.set(`${draftPrefix}${name},answer`, text);
+  const isCopy = storedNames().flatMap(storedVersions).some(version => version.text === text);
+  const isWork = !isCopy && storedVersions(name).length === 0;
+  return (!isWork || addVersion(name, text)) && addRun(name, { text, grade });
 }
 
 /**
- * Returns the texts that earlier releases kept beside the latest draft. They are not another tab's work, so only Restore offers them.
- * @param {string[]} names of one lock
+ * Converts each entry of a kind.
+ * @param {string} kind
+ * @param {(name: string, key: string) => boolean} convert reports whether the entry can be removed
  */
-export const olderDrafts = names => names.flatMap(name => keysWith(`${draftPrefix}${name},`).sort()).map(key => siteStore.get(key) ?? "");
+function upgradeEach(kind, convert) {
+  const prefix = `lockstep.${kind}.`;
+  for (const key of siteStore.keys(prefix)) {
+    if (convert(key.slice(prefix.length).split(",")[0], key)) siteStore.remove(key);
+  }
+}
+
+/** Whether the storage has been too full for a conversion. The page then has the converted texts in memory. */
+let isFull = false;
+
+/** Converts all entries. Those that can be the work come first. */
+export function upgradeStorage() {
+  if (isFull) return;
+  const textAt = (/** @type {string} */ key) => siteStore.get(key) ?? "";
+  const isOverLink = (/** @type {string} */ key) => key.includes(","); // the files of that link follow the name
+  upgradeEach("draft", (name, key) => !isOverLink(key) && addVersion(name, textAt(key)));
+  upgradeEach("answer", (name, key) => upgradeAnswer(name, siteStore.getObject(key)));
+  upgradeEach("draft", (name, key) => isOverLink(key) && addReplaced(name, textAt(key)));
+  upgradeEach("replaced", (name, key) => addReplaced(name, textAt(key)));
+  upgradeEach("graded", (name, key) => addRun(name, siteStore.getObject(key)));
+  upgradeEach("passed", (name, key) => addRun(name, siteStore.getObject(key)));
+  upgradeEach("revisited", () => true); // these two have no text
+  upgradeEach("address", () => true);
+  isFull = siteStore.keys("lockstep.").some(key => siteStore.isInMemory(key));
+}
 
 /**
- * Moves the work that is stored under former names. Work under a newer name has replaced it, and it then stays where it is.
+ * Moves what is stored under the former names of a lock. The newest name that has been used has the work.
  * @param {string[]} former newest first
  * @param {string} name
  */
 export function renameWork(former, name) {
-  const isUsed = (/** @type {string} */ other) => storedVersions(other).length > 0 || slot("replaced", other).get() !== null;
-  const old = [name, ...former].find(isUsed);
-  if (old === undefined || old === name) return;
-  for (const { key, text } of storedVersions(old)) {
-    if (addVersion(name, text)) siteStore.remove(key);
+  for (const old of former.filter(other => other !== name)) {
+    for (const { key, text } of storedVersions(old)) {
+      const isWork = storedVersions(name).length === 0;
+      if (isWork ? addVersion(name, text) : addReplaced(name, text)) siteStore.remove(key);
+    }
+    for (const run of storedRuns(old)) {
+      if (addRun(name, run)) siteStore.remove(run.key);
+    }
   }
 }

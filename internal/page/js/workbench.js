@@ -1,34 +1,48 @@
 // The board of a playground: the lock in an editor or a listing, and the verdict on it. It takes the player's place, so that a
 // verdict is never seen beside another run. work.js says which code it shows.
 
+import { firstWork } from "./answers.js";
+import { checksum } from "./checksum.js";
 import { courseItem } from "./course.js";
 import { button, byId, html } from "./dom.js";
 import { codePreview, guideView, solutionView, taskView } from "./exercise.js";
+import { summarize } from "./grade.js";
 import { actionOf, legendOf } from "./keys.js";
-import { checksum, gradeOf, saveGrade, savePass, slot, summarize } from "./kept.js";
+import { earlierTexts, gradeOf, lastPassed, saveGrade, saveRun } from "./kept.js";
+import { claimLink, isOwnLink, isRunOf } from "./own-links.js";
 import { markCompleted } from "./progress.js";
-import { restorable, restoreView } from "./restore.js";
+import { showEarlierTexts } from "./restore.js";
 import { isCanceled } from "./simulator.js";
+import { handOverBetweenPages } from "./tab.js";
 import { VerdictBoard } from "./verdict.js";
-import { Versions } from "./versions.js";
-import { entryCode, firstWork, Work, workOn } from "./work.js";
+import { Work, workOn } from "./work.js";
 import { renameWork, upgradeStorage } from "./work-upgrade.js";
 
 /** @import { Diagnostic } from "./editor.js" */
 /** @import { Exercise, Guide } from "./exercise.js" */
 /** @import { Verdict } from "./verdict.js" */
-/** @import { EntryCode, Lock } from "./work.js" */
+/** @import { Lock } from "./work.js" */
 
 /** @typedef {"editor" | "listing" | ""} Mode */
 
 /**
  * The code that a link offers. It is a part of simulator.editorResponse in Go.
- * @typedef {{name: string, former: string[], original: string, continues?: string, earlier?: string, edited?: string}} Source
+ * @typedef {{name: string, former: string[], base: string, original: string, continues?: string, earlier?: string, edited?: string}} Source
  */
 
 /**
- * simulator.editorResponse in Go, with the lock that the editor is about.
- * @typedef {Source & Guide & {lock: Lock, note?: string, opensAt?: string[]}} EditorSource
+ * simulator.editorResponse in Go, with the lock that the editor is about, and the link whose lesson grades it.
+ * @typedef {Source & Guide & {lock: Lock, gradedLink: string, note?: string, opensAt?: string[]}} EditorSource
+ */
+
+/**
+ * A Run, for the player.
+ * @typedef {object} Run
+ * @property {string} base the link whose lock is replaced
+ * @property {string} text
+ * @property {boolean} isRepeated whether the current history entry is already that of the text
+ * @property {boolean} isEdited whether the editor already has another text
+ * @property {(link: string) => void} onLink receives the link of the new run
  */
 
 /**
@@ -37,10 +51,13 @@ import { renameWork, upgradeStorage } from "./work-upgrade.js";
  * @property {import("./simulator.js").Simulator} simulator
  * @property {import("./finale.js").Finale} [finale] if the page plays it
  * @property {() => string} link returns the link in the address, whose run may still be loading
- * @property {() => {source?: Source, exercise: Exercise} | undefined} starter returns what the page knows of
+ * @property {() => boolean} isExercise reports whether the page is an exercise or the finale, and not a lesson's playground
+ * @property {() => boolean} isEdited reports whether the learner has changed the work in the current history entry
+ * @property {() => void} onEdit
+ * @property {() => {source: Source, exercise: Exercise, hasCode: boolean} | undefined} starter returns what the page knows of
  *   that link's exercise without the simulator
  * @property {(mode: Mode) => void} setMode opens or closes the board in the current history entry
- * @property {(code: EntryCode) => void} addRun adds the history entry of a Run
+ * @property {(run: Run) => void} showRun gives the player the run of the editor's code
  * @property {(verdict: Verdict, step: number) => void} play opens the run of a verdict
  * @property {(...content: Node[]) => void} dialog
  * @property {() => AbortSignal} untilDialogCloses
@@ -55,11 +72,11 @@ const editorUI = () => /** @type {typeof self & {editorUI: typeof import("./edit
 const errorView = error => html("pre", { class: "bad" }, error instanceof Error ? error.message : String(error));
 
 /**
- * Returns the request for a verdict.
+ * Returns the request for a verdict, as JSON.
  * @param {string} link
  * @param {string} [text] is checked instead of the link's lock
  */
-const verdictRequest = (link, text) => ({ ask: text === undefined ? "check" : "grade", link, text });
+const verdictRequest = (link, text) => JSON.stringify({ ask: text === undefined ? "check" : "grade", link, text });
 
 /**
  * Returns the lock of a source, whose work is then stored under its current name.
@@ -77,9 +94,9 @@ function lockOf({ name, former, original, earlier }) {
  * Returns the texts from which an exercise that continues another can start: the work there, and else its passing answer.
  * @param {string | undefined} lesson
  */
-function earlierTexts(lesson) {
+function startingTexts(lesson) {
   const work = lesson && firstWork([{ lesson }]);
-  return work ? [work.text, slot("passed", work.name).answer().text].filter(text => text !== undefined) : [];
+  return work ? [work.text, lastPassed(work.name)?.text].filter(text => text !== undefined) : [];
 }
 
 export class Workbench {
@@ -89,8 +106,14 @@ export class Workbench {
   /** @type {Mode} */
   mode = "";
 
-  /** @type {Work | undefined} */
-  #work;
+  /** @type {{work: Work, source: EditorSource} | undefined} what the editor is about, while it is open */
+  #edited;
+
+  /** The code of the current history entry's run, while the editor is open. */
+  #played = "";
+
+  /** Whether the latest edit is neither stored nor part of a run's link. */
+  #isAtRisk = false;
 
   /** Cancels every request of the board when it closes, or opens for another history entry. */
   #session = new AbortController();
@@ -98,8 +121,11 @@ export class Workbench {
   /** Cancels the check of a text when another is run. */
   #check = new AbortController();
 
-  /** @type {Map<string, Verdict>} by the JSON of their request; checks are deterministic */
+  /** @type {Map<string, Verdict>} by their request; checks are deterministic */
   #verdicts = new Map();
+
+  /** @type {Map<string, string>} the keys in #verdicts, by the link of a run with edited code */
+  #requests = new Map();
 
   /** Whether the editor has been requested, and has neither opened nor failed. */
   #isLoading = false;
@@ -109,6 +135,7 @@ export class Workbench {
 
   #guide = byId("guide");
   #status = html("div", { role: "status", tabindex: 0 });
+  #restore;
   #player;
   #say;
 
@@ -119,9 +146,10 @@ export class Workbench {
   constructor(say, player) {
     this.#say = say;
     this.#player = player;
+    this.#restore = button(say("restore"), () => this.#offerRestore(), { id: "restore" });
     this.board = new VerdictBoard(say, {
       dialog: player.dialog,
-      play: player.play,
+      play: (verdict, step) => this.#play(verdict, step),
       mark: lines => this.editor && editorUI().mark(this.editor, lines),
       edit: line => this.#editLine(line),
       onward: () => (courseItem?.finished ? courseItem.onwardButton() : undefined),
@@ -129,16 +157,23 @@ export class Workbench {
     this.board.aside.append(this.#guide);
     this.board.element.hidden = true;
     addEventListener("keydown", event => this.#onKey(event), true);
+    handOverBetweenPages();
+    addEventListener("storage", () => this.#follow());
+    addEventListener("beforeunload", event => this.#isAtRisk && event.preventDefault());
   }
 
-  /**
-   * Returns the verdict on the lock of the current history entry's run, if it has arrived.
-   * @param {boolean} isHalted whether the entry's code has no run
-   */
-  verdictOfRun(isHalted) {
-    const code = entryCode();
-    const request = code?.isRun && !isHalted ? verdictRequest(code.base, code.text) : verdictRequest(this.#player.link());
-    return this.#verdicts.get(JSON.stringify(request));
+  /** The verdict on the lock of the current history entry's run, if it has arrived. */
+  get verdictOfRun() {
+    const link = this.#player.link();
+    return this.#verdicts.get(this.#requests.get(link) ?? "") ?? this.#verdicts.get(verdictRequest(link));
+  }
+
+  /** Whether the editor has code of the learner's that the player does not run. */
+  get isUnplayed() {
+    if (!this.#edited) return false;
+    const { work, source } = this.#edited;
+    const playsStarter = this.#played === source.original && work.isStarter(work.shown);
+    return work.shown !== this.#played && !playsStarter;
   }
 
   /**
@@ -150,7 +185,7 @@ export class Workbench {
     this.#session = new AbortController();
     this.editor?.destroy();
     this.editor = undefined;
-    this.#work = undefined;
+    this.#edited = undefined;
     this.#isLoading = mode === "editor";
     this.mode = mode;
     this.board.element.hidden = !mode;
@@ -167,21 +202,12 @@ export class Workbench {
     dialog(html("p", { class: "faint" }, this.#say("loading")));
     const signal = this.#player.untilDialogCloses();
     try {
-      const text = (this.#work ?? this.#openWork(await this.#fetchSource(signal))).shown;
-      dialog(...solutionView(await simulator.ask({ ask: "solution", link: this.#gradedLink, text }, { signal }), this.#say));
+      const source = this.#edited?.source ?? (await this.#fetchSource(signal));
+      const text = (this.#edited?.work ?? this.#openWork(source)).shown;
+      dialog(...solutionView(await simulator.ask({ ask: "solution", link: source.gradedLink, text }, { signal }), this.#say));
     } catch (error) {
       if (!signal.aborted) dialog(errorView(error));
     }
-  }
-
-  /** The link over whose run the code is typed. */
-  get #base() {
-    return entryCode()?.base ?? this.#player.link();
-  }
-
-  /** The link whose lesson grades the code. The finale's editor changes the work of an exercise, so that exercise grades it. */
-  get #gradedLink() {
-    return this.#player.finale?.edited.link ?? this.#base;
   }
 
   /**
@@ -191,37 +217,45 @@ export class Workbench {
    */
   async #fetchSource(signal) {
     const { simulator, finale } = this.#player;
-    /** @type {(link: string, text?: string) => Promise<Omit<EditorSource, "lock">>} */
+    /** @type {(link: string, text?: string) => Promise<Omit<EditorSource, "lock" | "gradedLink">>} */
     const ask = (link, text) => simulator.ask({ ask: "editor", link, text }, { signal });
-    let source = await ask(this.#base);
+    const addressed = this.#player.link();
+    let source = await ask(addressed);
     if (finale) {
-      // The editor changes the work of an exercise, and Reset shows the lock that the finale plays without that work.
+      // The editor changes the work of an exercise, which grades it. Reset shows the lock that the finale plays without that work.
       const { link, text, earlier } = finale.edited;
       const exercise = await ask(link);
       const lock = lockOf(exercise);
       lock.start = earlier ?? source.original;
       if (lock.start !== text) lock.starters.push(checksum(lock.start));
-      return { ...exercise, edited: source.edited, note: undefined, lock };
+      const { base, original, edited } = source;
+      return { ...exercise, base, original, edited, earlier, note: undefined, lock, gradedLink: link };
     }
-    for (const text of earlierTexts(source.continues)) {
-      source = await ask(this.#base, text);
+    for (const text of startingTexts(source.continues)) {
+      source = await ask(addressed, text);
       if (source.earlier) break;
     }
-    return { ...source, lock: lockOf(source) };
+    return { ...source, lock: lockOf(source), gradedLink: source.base };
+  }
+
+  /** Whether the editor opens with the work even if the address has code. In an exercise, that is usually an earlier Run's. */
+  get #opensWork() {
+    const player = this.#player;
+    return player.isEdited() || (player.isExercise() && isOwnLink(player.link()));
   }
 
   /** @param {EditorSource} source */
   #openWork({ lock, edited }) {
-    return Work.open(lock, this.#player.link(), edited);
+    const own = workOn(lock) ?? lock.start;
+    const isRunOfWork = isRunOf(this.#player.link(), own); // the simulator may have translated its comments
+    return new Work(lock, this.#opensWork || isRunOfWork ? undefined : edited);
   }
 
   /** Returns the text that the editor will show, as far as that is known without the simulator. */
   #expectedText() {
-    const code = entryCode();
-    if (code) return new Work(code).shown;
-    const source = this.#player.starter()?.source;
-    const lock = source && lockOf({ ...source, earlier: earlierTexts(source.continues)[0] });
-    return lock && (workOn(lock) ?? lock.start);
+    const { source, hasCode } = this.#player.starter() ?? {};
+    if (!source || (hasCode && !this.#opensWork)) return undefined;
+    return new Work(lockOf({ ...source, earlier: startingTexts(source.continues)[0] })).shown;
   }
 
   #closeButton() {
@@ -253,54 +287,81 @@ export class Workbench {
 
   /** @param {EditorSource} source */
   #openEditor(source) {
-    const { signal } = this.#session;
     const say = this.#say;
+    const link = this.#player.link();
     const work = this.#openWork(source);
-    const show = (/** @type {string} */ text) => editorUI().replaceText(editor, text);
-    const versions = new Versions(Object.assign(work, { adopt: show }), say, signal);
+    this.#edited = { work, source };
+    this.#played = isRunOf(link, work.shown) ? work.shown : (source.edited ?? source.original);
     const host = html("div", { id: "editor" });
-    const restore = button(say("restore"), () => this.#offerRestore(work, source.former, show), { id: "restore" });
-    const showRestore = () => (restore.hidden = restorable(work, source.former).length === 0);
-    const reset = () => {
-      work.replace(source.lock.start);
-      show(source.lock.start);
-    };
     const actions = html("div", { id: "actions" },
       button(say("run"), () => this.#run(), { class: "primary" }),
       button(say("undo"), () => editorUI().undo(editor)),
-      button(say("reset"), reset),
-      restore,
+      button(say("reset"), () => this.#replace(source.lock.start)),
+      this.#restore,
       this.#closeButton(),
       this.#status);
-    showRestore();
-    addEventListener("storage", showRestore, { signal });
-    this.board.code.replaceChildren(versions.element, host, actions);
+    this.#updateRestore();
+    this.board.code.replaceChildren(host, actions);
     const note = this.#noteOn(work, source);
     this.#status.replaceChildren(html("p", { class: note ? "faint" : "faint keys" }, note ?? legendOf("page-editor")));
     this.#showGuide(source);
 
-    const hasResults = work.code.isGraded && work.shown === work.code.text;
-    this.board.reset(work.shown, source.stages, hasResults ? gradeOf(work.name, work.shown)?.stages : undefined);
+    const grade = gradeOf(work.name, work.shown);
+    this.board.reset(work.shown, source.stages, grade?.stages);
     const editor = editorUI().openEditor(host, {
       text: work.shown,
       opensAt: source.opensAt,
       label: say("recipe"),
       lint: text => this.#lint(text),
-      onChange: text => {
-        courseItem?.makeRoom();
-        work.edit(text);
-        versions.ask();
-        showRestore();
-        this.board.setText(text);
-        this.#status.replaceChildren();
-      },
+      onChange: text => this.#onChange(text),
       onRun: () => this.#run(),
       onClose: () => (this.board.move ? this.board.focus() : this.#player.setMode("")),
       onHelp: () => this.#guide.focus(),
     });
     this.editor = editor;
-    this.#work = work;
-    if (work.code.isGraded) this.#judge(this.#gradedLink, work.code.text, false);
+    const hasCode = source.edited !== undefined;
+    if (hasCode) this.#requests.set(link, verdictRequest(source.gradedLink, this.#played));
+
+    // The failure of the learner's last Run helps even after its text has been typed over.
+    const judgesLink = hasCode && (work.shown === this.#played || gradeOf(work.name, this.#played));
+    if (grade || judgesLink) this.#judge(source.gradedLink, grade ? work.shown : this.#played, false);
+  }
+
+  /** @param {string} text the editor's, after the learner or this class has changed it */
+  #onChange(text) {
+    const work = this.#edited?.work;
+    if (work && text !== work.shown) this.#noteEdit(work.edit(text));
+    this.board.setText(text);
+    this.#status.replaceChildren();
+  }
+
+  /**
+   * Makes a starter or an earlier text the work.
+   * @param {string} text
+   */
+  #replace(text) {
+    if (!this.#edited || !this.editor) return;
+    this.#noteEdit(this.#edited.work.replace(text));
+    editorUI().replaceText(this.editor, text);
+    this.editor.focus();
+  }
+
+  /** @param {boolean} isStored */
+  #noteEdit(isStored) {
+    this.#isAtRisk = !isStored;
+    this.#player.onEdit();
+    this.#updateRestore();
+    courseItem?.makeRoom();
+  }
+
+  /** Shows what another tab has made of the work. */
+  #follow() {
+    const work = this.#edited?.work;
+    if (this.editor && work?.follow()) {
+      editorUI().replaceText(this.editor, work.shown);
+      this.#status.replaceChildren(html("p", { class: "faint" }, this.#say("work.followed")));
+    }
+    this.#updateRestore();
   }
 
   /**
@@ -309,22 +370,28 @@ export class Workbench {
    * @param {EditorSource} source
    */
   #noteOn(work, source) {
-    if (work.isForeign) return this.#say("work.foreign");
-    if (work.isExpendable(work.shown)) return source.note;
-    return work.code.isRun ? undefined : this.#say("draft.resumed");
+    if (work.isView) return this.#say("work.view");
+    if (work.isStarter(work.shown)) return source.note;
+    return work.shown === this.#played ? undefined : this.#say("draft.resumed");
   }
 
-  /**
-   * @param {Work} work
-   * @param {string[]} former the names under which earlier releases stored it
-   * @param {(text: string) => void} show puts a text into the editor
-   */
-  #offerRestore(work, former, show) {
-    this.#player.dialog(...restoreView(restorable(work, former), this.#say, ({ text }) => {
+  get #earlierTexts() {
+    const work = this.#edited?.work;
+    return work ? earlierTexts(work.name, work.isView) : [];
+  }
+
+  #updateRestore() {
+    this.#restore.hidden = this.#earlierTexts.length === 0;
+  }
+
+  #offerRestore() {
+    if (!this.#edited) return;
+    const { work, source } = this.#edited;
+    const restore = (/** @type {string} */ text) => {
       /** @type {HTMLDialogElement} */ (byId("about")).close();
-      work.restore(text);
-      show(text);
-    }));
+      this.#replace(text);
+    };
+    showEarlierTexts(this.#earlierTexts, { shown: work.shown, work: workOn(source.lock), restore }, this.#player.dialog, this.#say);
   }
 
   /** @param {Guide} guide */
@@ -338,7 +405,7 @@ export class Workbench {
    * @returns {Promise<Diagnostic[]>}
    */
   #diagnose(text, signal) {
-    return this.#player.simulator.ask({ ask: "lint", link: this.#base, text }, { signal });
+    return this.#player.simulator.ask({ ask: "lint", link: this.#edited?.source.base, text }, { signal });
   }
 
   /** @param {string} text of the editor, in which typing has paused */
@@ -367,12 +434,25 @@ export class Workbench {
     return AbortSignal.any([this.#session.signal, this.#check.signal]);
   }
 
-  /** Runs the editor's text. Unless it is invalid, it gets a history entry and a verdict. */
+  /**
+   * Reports whether a text of the editor is the learner's. A starter is only if it is their answer to an earlier exercise.
+   * @param {string} text
+   */
+  #isOwn(text) {
+    if (!this.#edited) return false;
+    const { work, source } = this.#edited;
+    return !work.isView && (!work.isStarter(text) || text === source.earlier);
+  }
+
+  /** Runs the editor's text. Unless it is invalid, it gets a run in the player and a verdict. */
   async #run() {
     const { editor } = this;
-    const work = this.#work;
-    if (!editor || !work) return;
+    if (!editor || !this.#edited) return;
+    const { work, source } = this.#edited;
     const text = work.shown;
+    const isOwn = this.#isOwn(text);
+    if (isOwn) saveRun(work.name, text);
+    this.#updateRestore();
     const signal = this.#nextCheck();
     this.board.stopChecking();
     this.#status.replaceChildren(html("p", { class: "faint" }, this.#say("running")));
@@ -386,8 +466,28 @@ export class Workbench {
     editorUI().showError(editor, text === work.shown ? invalid : undefined);
     this.#status.replaceChildren(invalid ? html("pre", { class: "spoken" }, this.#describe(invalid)) : "");
     if (invalid) return;
-    if (work.run(text)) this.#player.addRun(work.code);
-    this.#judge(this.#gradedLink, text, true);
+    if (isOwn) saveGrade(work.name, text, {}); // a reload then repeats the check
+    const request = verdictRequest(source.gradedLink, text);
+    const onLink = (/** @type {string} */ link) => {
+      this.#requests.set(link, request);
+      if (isOwn) claimLink(link, text);
+    };
+    const isEdited = text !== work.shown;
+    this.#player.showRun({ base: source.base, text, isRepeated: text === this.#played, isEdited, onLink });
+    this.#isAtRisk &&= isEdited;
+    this.#played = text;
+    this.#judge(source.gradedLink, text, true);
+  }
+
+  /**
+   * Opens the run of a verdict in the player.
+   * @param {Verdict} verdict
+   * @param {number} step
+   */
+  #play(verdict, step) {
+    const [request] = [...this.#verdicts].find(([, known]) => known === verdict) ?? [];
+    if (verdict.showsLesson && verdict.link && request) this.#requests.set(verdict.link, request);
+    this.#player.play(verdict, step);
   }
 
   /**
@@ -401,20 +501,20 @@ export class Workbench {
     const signal = this.#nextCheck();
     const caret = editor?.state.selection.main.head;
     const request = verdictRequest(link, text);
-    const key = JSON.stringify(request);
+    const isOwn = text !== undefined && this.#isOwn(text); // an edit may end a view before the verdict arrives
     const onProgress = isAsked ? (/** @type {number} */ passed) => board.showProgress(passed) : undefined;
     board.startChecking(text, html("p", { class: "faint" }, this.#say("verify.running")));
     onProgress?.(0);
     /** @type {Verdict} */
     let verdict;
     try {
-      verdict = this.#verdicts.get(key) ?? (await this.#player.simulator.ask(request, { signal, onProgress }));
+      verdict = this.#verdicts.get(request) ?? (await this.#player.simulator.ask(JSON.parse(request), { signal, onProgress }));
     } catch (error) {
       if (!signal.aborted) board.stopChecking(isCanceled(error) ? html("p", { class: "faint" }, this.#say("simulator.canceled")) : errorView(error));
       return;
     }
-    this.#verdicts.set(key, verdict);
-    if (text !== undefined) this.#record(link, text, verdict, isAsked);
+    this.#verdicts.set(request, verdict);
+    if (isOwn) this.#record(link, text, verdict);
     if (verdict.board) courseItem?.fold();
     board.showVerdict(verdict);
     this.#player.onVerdict();
@@ -427,21 +527,17 @@ export class Workbench {
   }
 
   /**
-   * Stores the grade of the learner's own code. Another's right answer solves no exercise.
+   * Stores the grade of the learner's own code. A bundled lock or another's right answer solves no exercise.
    * @param {string} link
    * @param {string} text
    * @param {Verdict} verdict
-   * @param {boolean} isAsked
    */
-  #record(link, text, verdict, isAsked) {
-    const work = this.#work;
-    if (!work || work.code.isForeign) return;
-    const { solved } = verdict;
-    saveGrade(work.name, text, summarize(verdict));
-    const isCurrent = isAsked || text === work.shown; // an entry also shows the verdict on code that has been typed over
-    if (solved && isCurrent && !work.isExpendable(text)) savePass(work.name, text, isAsked);
+  #record(link, text, verdict) {
+    if (!this.#edited) return;
+    saveGrade(this.#edited.work.name, text, summarize(verdict));
+    this.#updateRestore();
     const lesson = /^lesson=([^,]*)/.exec(link)?.[1];
-    if (solved && lesson) markCompleted(`solved:${lesson}`);
+    if (verdict.solved && lesson) markCompleted(`solved:${lesson}`);
   }
 
   /**

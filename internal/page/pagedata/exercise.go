@@ -51,5 +51,5 @@ func FinaleExercises() (all []FinaleExercise, err error) {
 	return all, nil
 }
 
-// Checksum returns the CRC-32 of a text, as js/kept.js does in a page.
+// Checksum returns the CRC-32 of a text, as js/checksum.js does in a page.
 func Checksum(text string) string { return fmt.Sprintf("%x", crc32.ChecksumIEEE([]byte(text))) }

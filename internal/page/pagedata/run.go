@@ -62,10 +62,11 @@ type Run struct {
 	Edited  bool               `json:"edited,omitempty"`  // the user has edited the recipe, so the page model-checks it
 	Warning string             `json:"warning,omitempty"` // warning that is shown at every step
 
-	Moves []string `json:"moves,omitempty"` // names of the moves with which the user drives the run
-	Rest  string   `json:"rest,omitempty"`  // says that a driven run waits for a move after its last step
+	Changes []string `json:"changes,omitempty"` // names of all the user's moves, including choices of the next event
+	Moves   []string `json:"moves,omitempty"`   // names of those with which the user drives the run
+	Rest    string   `json:"rest,omitempty"`    // says that a driven run waits for a move after its last step
 
-	Branch int `json:"branch,omitempty"` // the step at which a driven run left its script, counting from 1
+	Branch int `json:"branch,omitempty"` // the step of the first of Changes, counting from 1
 	Start  int `json:"start,omitempty"`  // the step that an address without a fragment opens, unless it is the first
 
 	Confirm *ConfirmOffer `json:"confirm,omitempty"`
@@ -223,9 +224,12 @@ func NewRun(ctx context.Context, rec *scenarios.Recording) (*Run, error) {
 	r.Edited = rec.Edited()
 	r.Confirm = ConfirmOfferFor(rec)
 	for _, m := range rec.Moves {
+		if name := playback.Label(m); name != "" {
+			r.Changes = append(r.Changes, name)
+			r.Branch = cmp.Or(r.Branch, rec.StepOf(m.At-1)+1)
+		}
 		if m.Drives() {
 			r.Moves = append(r.Moves, playback.Name(m))
-			r.Branch = cmp.Or(r.Branch, rec.StepOf(m.At-1)+1)
 		}
 	}
 	if playback.CanFinish(rec) && t.StopReason() == "" {

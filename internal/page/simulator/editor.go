@@ -98,6 +98,8 @@ type editorResponse struct {
 	// Former lists the names under which releases stored the same work, newest first.
 	Former []string `json:"former"`
 
+	Base string `json:"base"` // the link over whose run the code is typed; see [editor]
+
 	Original string  `json:"original"`         // the scenario's own code
 	Edited   *string `json:"edited,omitempty"` // the code in the link, exactly as it was typed
 
@@ -144,7 +146,7 @@ func (r *run) guide(grade *check.LockVerdict) guide {
 // source answers an "editor" request. earlier is the learner's answer to the lesson that the exercise continues, or "".
 func (e editor) source(earlier string) (resp editorResponse) {
 	origin := e.Origin()
-	resp = editorResponse{guide: e.guide(nil), Continues: origin.Plan.Exercise.Continues}
+	resp = editorResponse{Base: e.base, guide: e.guide(nil), Continues: origin.Plan.Exercise.Continues}
 	resp.Name, resp.Former = draftNames(origin.Plan)
 	resp.Original, _ = i18n.TranslateRecipe(origin.Plan.Starter())
 	start, note := exercise.Start(origin, earlier)
