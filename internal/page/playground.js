@@ -224,7 +224,7 @@ const bench = new lessonUI.Workbench(say, {
   onEdit: () => history.state?.isEdited || remember({ isEdited: true }), // browsers limit how often a page may write its history
   starter: () => starter && isOfOwnScenario(addressedLink()) ? { exercise: own.exercise, source: starter, hasCode: hasEdit(addressedLink()) } : undefined,
   showRun({ base, text, isRepeated, isEdited, onLink }) {
-    if (isRepeated && !awaited) return;
+    if (isRepeated && !awaited && !history.state.halted) return;
     if (isRepeated || isExercise()) {
       leaveEntry();
       remember({ halted: undefined }, "#" + base);
@@ -328,7 +328,7 @@ if (finale) {
 addEventListener("pageshow", e => e.persisted && (finale || bench.mode) && visit());
 
 // A translation opens in a new history entry, so its address must not have code that the learner has typed over.
-const isTypedOver = () => bench.isUnplayed && hasEdit(addressedLink());
+const isTypedOver = () => hasEdit(addressedLink()) && (bench.editor ? bench.isUnplayed : history.state?.closed === "unplayed");
 for (const a of document.querySelectorAll("a[hreflang]")) a.onclick = a.onpointerdown = () => { a.hash = isTypedOver() ? "" : address(); };
 
 opens = to => own.home || to.startsWith("#");

@@ -410,6 +410,8 @@ func TestFinaleEditorStaysWithItsExercise(t *testing.T) {
 		b.await(fmt.Sprintf(`%s === %q`, shownLock, own))
 		b.openEditor()
 		b.awaitText("#guide p", task)
+		b.awaitVerdict("failed")
+		expect(b, offeredTexts, ":# hardened") // opening the editor has added nothing
 		b.capture("reopened", "#actions")
 		b.restore(hardened)
 		b.navigate(site + "own-lock.html?exercise")

@@ -19,7 +19,7 @@ const gradeLabels = {
 function caption({ time, grade }, say) {
   const [role, key] = gradeLabels[grade?.result ?? ""] ?? ["faint", "restore.ungraded"];
   const when = new Date(time).toLocaleString(document.documentElement.lang, { dateStyle: "medium", timeStyle: "medium" });
-  return html("span", {}, html("b", { class: role }, say(key)), " ", time > 0 ? when : say("restore.undated"));
+  return html("span", {}, html("b", { class: role }, say(key)), " ", html("small", {}, time > 0 ? when : say("restore.undated")));
 }
 
 /**

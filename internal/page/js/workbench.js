@@ -71,6 +71,9 @@ const editorUI = () => /** @type {typeof self & {editorUI: typeof import("./edit
 /** @param {unknown} error */
 const errorView = error => html("pre", { class: "bad" }, error instanceof Error ? error.message : String(error));
 
+/** @param {string} text unlike a hint, it is shown on a phone too */
+const warningView = text => html("pre", { class: "waiter" }, text);
+
 /**
  * Returns the request for a verdict, as JSON.
  * @param {string} link
@@ -300,10 +303,9 @@ export class Workbench {
       this.#restore,
       this.#closeButton(),
       this.#status);
-    this.#updateRestore();
+    this.#restore.hidden = this.#earlierTexts.length === 0;
     this.board.code.replaceChildren(host, actions);
-    const note = this.#noteOn(work, source);
-    this.#status.replaceChildren(html("p", { class: note ? "faint" : "faint keys" }, note ?? legendOf("page-editor")));
+    this.#status.replaceChildren(this.#noteOn(work, source));
     this.#showGuide(source);
 
     const grade = gradeOf(work.name, work.shown);
@@ -359,20 +361,21 @@ export class Workbench {
     const work = this.#edited?.work;
     if (this.editor && work?.follow()) {
       editorUI().replaceText(this.editor, work.shown);
-      this.#status.replaceChildren(html("p", { class: "faint" }, this.#say("work.followed")));
+      this.#status.replaceChildren(warningView(this.#say("work.followed")));
     }
     this.#updateRestore();
   }
 
   /**
-   * Says where the text with which the editor opens comes from.
+   * Says where the text with which the editor opens comes from, or else lists the keys.
    * @param {Work} work
    * @param {EditorSource} source
    */
   #noteOn(work, source) {
-    if (work.isView) return this.#say("work.view");
-    if (work.isStarter(work.shown)) return source.note;
-    return work.shown === this.#played ? undefined : this.#say("draft.resumed");
+    if (work.isView) return warningView(this.#say("work.view"));
+    const resumed = work.shown === this.#played ? undefined : this.#say("draft.resumed");
+    const note = work.isStarter(work.shown) ? source.note : resumed;
+    return html("p", { class: note ? "faint" : "faint keys" }, note ?? legendOf("page-editor"));
   }
 
   get #earlierTexts() {
@@ -380,8 +383,9 @@ export class Workbench {
     return work ? earlierTexts(work.name, work.isView) : [];
   }
 
+  /** Shows Restore once there is something to restore. The list never becomes empty again. */
   #updateRestore() {
-    this.#restore.hidden = this.#earlierTexts.length === 0;
+    this.#restore.hidden &&= this.#earlierTexts.length === 0;
   }
 
   #offerRestore() {
@@ -416,7 +420,8 @@ export class Workbench {
     if (!found || !editor || editor !== this.editor || text !== editor.state.doc.toString()) return found ?? [];
     const [first] = found;
     if (first && !this.#status.querySelector(".spoken")) {
-      this.#status.replaceChildren(html("pre", { class: first.warning ? "waiter" : "bad" }, this.#describe(first)));
+      const view = first.warning ? warningView : errorView;
+      this.#status.replaceChildren(view(this.#describe(first)));
     }
     if (found.every(({ warning }) => warning) && (board.outdated || !board.hasVerdict)) editorUI().showError(editor);
     return found;
@@ -434,23 +439,14 @@ export class Workbench {
     return AbortSignal.any([this.#session.signal, this.#check.signal]);
   }
 
-  /**
-   * Reports whether a text of the editor is the learner's. A starter is only if it is their answer to an earlier exercise.
-   * @param {string} text
-   */
-  #isOwn(text) {
-    if (!this.#edited) return false;
-    const { work, source } = this.#edited;
-    return !work.isView && (!work.isStarter(text) || text === source.earlier);
-  }
-
   /** Runs the editor's text. Unless it is invalid, it gets a run in the player and a verdict. */
   async #run() {
     const { editor } = this;
     if (!editor || !this.#edited) return;
     const { work, source } = this.#edited;
     const text = work.shown;
-    const isOwn = this.#isOwn(text);
+    const isEarlierAnswer = text === source.earlier; // the only starter that the learner has written
+    const isOwn = !work.isView && (isEarlierAnswer || !work.isStarter(text));
     if (isOwn) saveRun(work.name, text);
     this.#updateRestore();
     const signal = this.#nextCheck();
@@ -466,7 +462,7 @@ export class Workbench {
     editorUI().showError(editor, text === work.shown ? invalid : undefined);
     this.#status.replaceChildren(invalid ? html("pre", { class: "spoken" }, this.#describe(invalid)) : "");
     if (invalid) return;
-    if (isOwn) saveGrade(work.name, text, {}); // a reload then repeats the check
+    if (isOwn) saveGrade(work.name, text, {}); // until the check has ended, the grade is empty
     const request = verdictRequest(source.gradedLink, text);
     const onLink = (/** @type {string} */ link) => {
       this.#requests.set(link, request);
@@ -501,7 +497,6 @@ export class Workbench {
     const signal = this.#nextCheck();
     const caret = editor?.state.selection.main.head;
     const request = verdictRequest(link, text);
-    const isOwn = text !== undefined && this.#isOwn(text); // an edit may end a view before the verdict arrives
     const onProgress = isAsked ? (/** @type {number} */ passed) => board.showProgress(passed) : undefined;
     board.startChecking(text, html("p", { class: "faint" }, this.#say("verify.running")));
     onProgress?.(0);
@@ -514,7 +509,7 @@ export class Workbench {
       return;
     }
     this.#verdicts.set(request, verdict);
-    if (isOwn) this.#record(link, text, verdict);
+    if (text !== undefined) this.#record(link, text, verdict);
     if (verdict.board) courseItem?.fold();
     board.showVerdict(verdict);
     this.#player.onVerdict();
@@ -527,15 +522,15 @@ export class Workbench {
   }
 
   /**
-   * Stores the grade of the learner's own code. A bundled lock or another's right answer solves no exercise.
+   * Stores the grade of a text that the learner has run as their own. A bundled lock or another's answer solves no exercise.
    * @param {string} link
    * @param {string} text
    * @param {Verdict} verdict
    */
   #record(link, text, verdict) {
-    if (!this.#edited) return;
-    saveGrade(this.#edited.work.name, text, summarize(verdict));
-    this.#updateRestore();
+    const name = this.#edited?.work.name;
+    if (!name || !gradeOf(name, text)) return;
+    saveGrade(name, text, summarize(verdict));
     const lesson = /^lesson=([^,]*)/.exec(link)?.[1];
     if (verdict.solved && lesson) markCompleted(`solved:${lesson}`);
   }
