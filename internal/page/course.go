@@ -3,6 +3,7 @@ package page
 import (
 	"context"
 	_ "embed"
+	"encoding/base64"
 	"html/template"
 	"slices"
 	"strconv"
@@ -20,15 +21,23 @@ import (
 var courseSource string
 
 var courseTemplate = template.Must(template.New("").Funcs(template.FuncMap{
-	"say":     msg.T,
-	"course":  i18n.Area("course").T,
-	"added":   course.AdditionsNotice,
-	"repairs": course.RepairsNotice,
-	"finale":  pagedata.FinaleExercises,
-	"whole":   HasSimulator,
-	"split":   strings.Split,
-	"odd":     func(n int) bool { return n%2 == 1 },
+	"say":            msg.T,
+	"course":         i18n.Area("course").T,
+	"added":          course.AdditionsNotice,
+	"repairs":        course.RepairsNotice,
+	"finale":         pagedata.FinaleExercises,
+	"finaleScenario": finaleScenarioURL,
+	"whole":          HasSimulator,
+	"split":          strings.Split,
+	"odd":            func(n int) bool { return n%2 == 1 },
 }).Parse(courseSource))
+
+// finaleScenarioURL returns a data URL with a copy of the finale that runs the lock in a file. The ending offers it for download
+// because no command would do: "lockstep new" refuses to run beside the downloaded lock, and --lock drops the finale's verdicts.
+func finaleScenarioURL(lockFile string) (template.URL, error) {
+	_, scenario, err := scenarios.Scaffold(course.Finale, lockFile)
+	return template.URL("data:application/octet-stream;base64," + base64.StdEncoding.EncodeToString(scenario)), err
+}
 
 // A siteChapter is a chapter of the course with the addresses of its pages. The index shows its opening and its ending.
 type siteChapter struct {
