@@ -37,14 +37,20 @@ type Lesson struct {
 // NewIndex returns the index of the lessons, followed by all activities, claims, glossary terms and answers.
 func NewIndex(lessons []Lesson) (*search.Index, error) {
 	var documents []search.Document
-	add := func(kind search.Kind, name string, passages []search.Passage) {
-		documents = append(documents, search.Document{Kind: kind, Name: name, Passages: passages})
+	add := func(kind search.Kind, name string, titles []string, passages []search.Passage) {
+		documents = append(documents, search.Document{Kind: kind, Name: name, Titles: titles, Passages: passages})
 	}
 	for _, l := range lessons {
 		// Most lessons take the name of their service for granted.
 		passages := append(l.passages(), search.Passage{Text: l.Service.Messages, Weight: tagWeight, IsLabel: true})
-		passages = append(passages, courseTitles(l.Name, "watch", "compare", "fix", "write")...)
-		documents = append(documents, search.Document{Kind: search.Lesson, Name: l.Name, Passages: passages, Cues: l.cues()})
+		inCourse := courseTitles(l.Name, "watch", "compare", "fix", "write")
+		documents = append(documents, search.Document{
+			Kind:     search.Lesson,
+			Name:     l.Name,
+			Titles:   append(textTranslations(l.Title), inCourse...),
+			Passages: append(passages, weighted(questionWeight, inCourse)...),
+			Cues:     l.cues(),
+		})
 	}
 	activities, err := Activities()
 	if err != nil {
@@ -52,25 +58,28 @@ func NewIndex(lessons []Lesson) (*search.Index, error) {
 	}
 	for _, a := range activities {
 		kind, name, _ := strings.Cut(a.Key, ":")
-		add(search.Activity, a.Key, append(a.passages(), courseTitles(name, courseKinds[kind])...))
+		inCourse := courseTitles(name, courseKinds[kind])
+		titles := append(textTranslations(a.Title), inCourse...)
+		add(search.Activity, a.Key, titles, append(a.passages(), weighted(questionWeight, inCourse)...))
 	}
 	var claims []struct{ Says string }
 	if err := yaml.Unmarshal(ClaimsYAML, &claims); err != nil {
 		return nil, err
 	}
 	for _, c := range claims {
-		add(search.Claim, c.Says, translations(questionWeight, func(language string) string { return i18n.TextIn(language, c.Says) }))
+		titles := textTranslations(c.Says)
+		add(search.Claim, c.Says, titles, weighted(questionWeight, titles))
 	}
 	for _, key := range slices.Sorted(maps.Keys(search.Glossary.English())) {
 		if term, ok := strings.CutSuffix(key, ".means"); ok {
-			name := translations(titleWeight, func(language string) string { return search.Glossary.In(language).T(term) })
-			means := translations(textWeight, func(language string) string { return search.Glossary.In(language).T(key) })
-			add(search.Term, term, append(name, means...))
+			titles := messageTranslations(search.Glossary, term)
+			means := weighted(textWeight, messageTranslations(search.Glossary, key))
+			add(search.Term, term, titles, append(weighted(titleWeight, titles), means...))
 		}
 	}
 	for _, key := range slices.Sorted(maps.Keys(search.Answers.English())) {
 		if name, ok := strings.CutSuffix(key, ".when"); ok {
-			add(search.Answer, name, answeredPhrases(key))
+			add(search.Answer, name, messageTranslations(search.Answers, name), answeredPhrases(key))
 		}
 	}
 	return search.New(synonyms(), documents), nil
@@ -81,14 +90,14 @@ var courseKinds = map[string]string{"task": "type", "challenge": "break"}
 
 // courseTitles returns the titles that the course gives to a lesson or an activity, in every language. The course imports this
 // package, so the index reads its messages instead.
-func courseTitles(name string, kinds ...string) (passages []search.Passage) {
+func courseTitles(name string, kinds ...string) (titles []string) {
 	messages := i18n.Area("course")
 	for _, kind := range kinds {
 		if key := kind + "." + name + ".title"; messages.English()[key] != "" {
-			passages = append(passages, translations(questionWeight, func(language string) string { return messages.In(language).T(key) })...)
+			titles = append(titles, messageTranslations(messages, key)...)
 		}
 	}
-	return passages
+	return titles
 }
 
 // cues returns the phrases that ask for a lesson on Redis or a database, and nil for one on ZooKeeper. A symptom alone
@@ -110,10 +119,26 @@ func answeredPhrases(key string) (passages []search.Passage) {
 	return passages
 }
 
-// translations returns a passage for each language.
-func translations(weight int, text func(language string) string) (passages []search.Passage) {
+// textTranslations returns an English text in each language.
+func textTranslations(english string) (texts []string) {
 	for _, language := range i18n.Languages() {
-		passages = append(passages, search.Passage{Text: text(language), Weight: weight})
+		texts = append(texts, i18n.TextIn(language, english))
+	}
+	return texts
+}
+
+// messageTranslations returns a message in each language.
+func messageTranslations(messages *i18n.Catalog, key string) (texts []string) {
+	for _, language := range i18n.Languages() {
+		texts = append(texts, messages.In(language).T(key))
+	}
+	return texts
+}
+
+// weighted returns a passage for each text.
+func weighted(weight int, texts []string) (passages []search.Passage) {
+	for _, text := range texts {
+		passages = append(passages, search.Passage{Text: text, Weight: weight})
 	}
 	return passages
 }

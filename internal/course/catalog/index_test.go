@@ -5,18 +5,23 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"unicode/utf8"
 
+	"lockstep/internal/course"
 	"lockstep/internal/course/catalog"
 	"lockstep/internal/i18n"
 	"lockstep/internal/i18n/search"
 	"lockstep/internal/repotest/fixture"
+	"lockstep/internal/repotest/tier"
 	"lockstep/internal/service"
 	"lockstep/scenarios"
 )
 
 func bestMatch(query string) search.Result {
-	if matches := scenarios.SearchIndex().Lessons(query); len(matches) > 0 {
-		return matches[0]
+	for _, r := range scenarios.SearchIndex().Search(query) {
+		if r.Kind == search.Lesson {
+			return r
+		}
 	}
 	return search.Result{}
 }
@@ -162,6 +167,73 @@ func TestSearchFindsEveryKind(t *testing.T) {
 	for _, e := range scenarios.SearchIndex().Entries {
 		if title, _ := e.Describe(); title != "" && !slices.ContainsFunc(scenarios.SearchIndex().Search(title), func(r search.Result) bool { return r.Entry == e }) {
 			t.Errorf("%q does not find %v", title, e)
+		}
+	}
+}
+
+// titlesByEntry returns the titles under which the library and the course list each entry, in the display language.
+func titlesByEntry(t *testing.T) map[search.Entry][]string {
+	titles := map[search.Entry][]string{}
+	add := func(kind search.Kind, name, title string) {
+		e := search.Entry{Kind: kind, Name: name}
+		titles[e] = append(titles[e], title)
+	}
+	for _, name := range scenarios.Names() {
+		s, err := scenarios.Lesson(name)
+		if err != nil {
+			t.Fatal(err)
+		}
+		add(search.Lesson, name, i18n.Text(s.Title))
+	}
+	activities, err := catalog.Activities()
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, a := range activities {
+		add(search.Activity, a.Key, i18n.Text(a.Title))
+	}
+	for _, item := range course.Items() {
+		switch item.Kind {
+		case course.Type:
+			add(search.Activity, catalog.TaskKey(item.Name), item.Title())
+		case course.Break:
+			add(search.Activity, catalog.ChallengeKey(item.Name), item.Title())
+		default:
+			add(search.Lesson, item.Name, item.Title())
+		}
+	}
+	for _, e := range scenarios.SearchIndex().Entries {
+		if title, _ := e.Describe(); title != "" {
+			add(e.Kind, e.Name, title)
+		}
+	}
+	return titles
+}
+
+func TestEveryPrefixOfTitleFindsEntry(t *testing.T) {
+	tier.Slow(t)
+	x := scenarios.SearchIndex()
+	for _, language := range i18n.Languages() {
+		restore := i18n.Use(language)
+		titles := titlesByEntry(t)
+		restore()
+		for _, e := range x.Entries {
+			for _, title := range titles[e] {
+				for n := range utf8.RuneCountInString(title) {
+					prefix := search.Start(title, n+1)
+					if !slices.ContainsFunc(x.Search(prefix), func(r search.Result) bool { return r.Entry == e }) {
+						t.Errorf("%q does not find %v", prefix, e)
+					}
+				}
+			}
+		}
+	}
+}
+
+func TestStartOfTitleFindsItsPageFirst(t *testing.T) {
+	for _, query := range []string{"redis f", "redis fail", "REDIS FAILO", "Redis 主从", "Redis 故障", "redis故障转"} {
+		if got := scenarios.SearchIndex().Search(query); len(got) == 0 || got[0].Name != "redis-failover" {
+			t.Errorf("%s: got %v, want first redis-failover", query, got)
 		}
 	}
 }

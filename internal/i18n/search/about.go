@@ -2,9 +2,9 @@ package search
 
 import "slices"
 
-// Lessons returns the lessons among the results of a search.
+// Lessons returns the lessons that match a query. Nobody is still typing it, so the start of a title is no match.
 func (x *Index) Lessons(query string) []Result {
-	return slices.DeleteFunc(x.Search(query), func(r Result) bool { return r.Kind != Lesson })
+	return slices.DeleteFunc(x.matches(query), func(r Result) bool { return r.Kind != Lesson })
 }
 
 // LessonsAbout returns those lessons that a search finds whose labels have every word of a topic, best first. Unlike a query, the

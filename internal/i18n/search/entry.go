@@ -23,6 +23,8 @@ type Entry struct {
 	Name string // a lesson's name, an activity's key, a claim in English or the key of a glossary term or an answer
 }
 
+func (e Entry) hasPage() bool { return e.Kind == Lesson || e.Kind == Activity }
+
 // Glossary holds the terms, each with a definition under the key TERM.means.
 var Glossary = i18n.Area("glossary")
 

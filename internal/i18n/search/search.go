@@ -24,6 +24,7 @@ type Passage struct {
 type Document struct {
 	Entry
 	Passages []Passage
+	Titles   []string // in every language; a query that begins one always finds the document
 	// Cues is set for a lesson on a side topic. Unless a query has one of these phrases, the lesson follows those on the main topic.
 	Cues []string
 }
@@ -37,6 +38,9 @@ type Index struct {
 	Documents [][]passage       `json:"documents"`
 	Entries   []Entry           `json:"entries"` // in the order of Documents
 	Cues      [][][]string      `json:"cues"`    // the terms of each document's cues
+
+	Titles   [][]title           `json:"titles"`   // of each document
+	Synonyms map[string][]string `json:"synonyms"` // the phrases of each term that is not ignored; see [spelling]
 }
 
 type passage struct {
@@ -49,7 +53,7 @@ type passage struct {
 
 // New indexes documents. The synonyms map a term to the phrases that mean it. The phrases of the term "" are ignored.
 func New(synonyms map[string][]string, documents []Document) *Index {
-	x := &Index{Phrases: map[string]string{}, Rarity: map[string]int{}}
+	x := &Index{Phrases: map[string]string{}, Rarity: map[string]int{}, Synonyms: map[string][]string{}}
 	uses := map[string]int{}
 	read := func(text string) []string {
 		words := tokens(text)
@@ -62,7 +66,11 @@ func New(synonyms map[string][]string, documents []Document) *Index {
 	}
 	for _, term := range slices.Sorted(maps.Keys(synonyms)) {
 		for _, phrase := range synonyms[term] {
-			x.Phrases[strings.Join(stems(read(phrase)), " ")] = term
+			words := read(phrase)
+			x.Phrases[strings.Join(stems(words), " ")] = term
+			if term != "" {
+				x.Synonyms[term] = append(x.Synonyms[term], spelling(words))
+			}
 		}
 	}
 	// Only lessons are counted, because the other documents are too short to show how common a term is.
@@ -92,6 +100,11 @@ func New(synonyms map[string][]string, documents []Document) *Index {
 			cues = append(cues, x.terms(tokens(cue)))
 		}
 		x.Cues = append(x.Cues, cues)
+		titles := []title{}
+		for _, text := range document.Titles {
+			titles = append(titles, x.newTitle(text))
+		}
+		x.Titles = append(x.Titles, titles)
 	}
 	rarity := func(uses float64) int { return int(10 * math.Log(1+2*lessons/max(uses, 1))) }
 	for term, n := range frequency {
@@ -129,9 +142,14 @@ const (
 // maxRelated is the number of lessons that are found for the rest of a query that has an answer.
 const maxRelated = 3
 
-// Search returns the answers to a query, and then the other documents that match it. A query of only ignored words matches
-// nothing.
+// Search returns the documents that match a query, and those whose title it begins, grouped by kind.
 func (x *Index) Search(query string) []Result {
+	return x.withTitled(Start(query, MaxQueryLength), x.matches(query))
+}
+
+// matches returns the answers to a query, and then the other documents that match it. A query of only ignored words matches
+// nothing.
+func (x *Index) matches(query string) []Result {
 	terms := x.queryTerms(query)
 	var answers, others []Result
 	var answered []string

@@ -2,4 +2,7 @@
 
 import { startPage } from "./disk.js";
 
-startPage(() => import("./index.js"));
+startPage(async () => {
+  await import("./index.js");
+  await import("./search-box.js"); // not earlier, because the list shows no results until the index has started
+});

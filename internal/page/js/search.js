@@ -11,6 +11,11 @@
  */
 
 /**
+ * search.title in Go.
+ * @typedef {{spelling: string, term?: string}[]} Title
+ */
+
+/**
  * search.Index in Go.
  * @typedef {{
  *   phrases: Record<string, string>,
@@ -20,6 +25,8 @@
  *   documents: {weight: number, terms: string[]}[][],
  *   entries: Entry[],
  *   cues: string[][][],
+ *   titles: Title[][],
+ *   synonyms: Record<string, string[]>,
  * }} Index
  */
 
@@ -32,6 +39,7 @@ const minPercent = 60;
 const maxRelated = 3;
 const maxClosest = 3;
 const lessonKind = 0;
+const activityKind = 1;
 const answerKind = 4;
 const lastGroup = 4;
 const han = /\p{Script=Han}/u;
@@ -163,16 +171,56 @@ export function closest(index, query) {
 }
 
 /**
- * Returns the answers to a query, and then the other entries that match it.
+ * Returns the entries that match a query, and those whose title it begins, grouped by kind.
  * @type {(index: Index, query: string) => Entry[]}
  */
-export function search(index, query) {
+export const search = (index, query) => withTitled(index, query, matches(index, query));
+
+/** @type {(index: Index, query: string) => Entry[]} */
+function titled(index, query) {
+  const typed = tokens(query).join(" ");
+  return typed === "" ? [] : index.entries.filter((_, i) => index.titles[i].some(title => begins(index, typed, title)));
+}
+
+/** @type {(index: Index, typed: string, title: Title) => boolean} */
+function begins(index, typed, title) {
+  let rest = typed;
+  for (const [i, { spelling, term }] of title.entries()) {
+    if (spelling.startsWith(rest)) return true;
+    if (i > 0 && term && index.synonyms[term].some(synonym => synonym.startsWith(rest))) return true;
+    if (!rest.startsWith(`${spelling} `)) return false;
+    rest = rest.slice(spelling.length + 1);
+  }
+  return false;
+}
+
+/** @type {(index: Index, query: string, titledEntries: Entry[]) => Entry[]} */
+function meantPage(index, query, titledEntries) {
+  const pages = titledEntries.filter(({ kind }) => kind === lessonKind || kind === activityKind);
+  return pages.length !== 1 || termsOf(index, tokens(query)).length < 2 ? [] : pages;
+}
+
+/** @type {(a: Entry, b: Entry) => boolean} */
+const isSame = (a, b) => a.kind === b.kind && a.name === b.name;
+
+/** @type {(index: Index, query: string, results: Entry[]) => Entry[]} */
+function withTitled(index, query, results) {
+  const titledEntries = titled(index, query);
+  const answers = results.filter(({ kind }) => kind === answerKind);
+  const all = [...answers, ...meantPage(index, query, titledEntries), ...results, ...titledEntries];
+  const distinct = all.filter((entry, i) => all.findIndex(other => isSame(entry, other)) === i);
+  const kinds = distinct.map(({ kind }) => kind);
+  return distinct.sort((a, b) => kinds.indexOf(a.kind) - kinds.indexOf(b.kind));
+}
+
+/** @type {(index: Index, query: string) => Entry[]} */
+function matches(index, query) {
   const terms = queryTerms(index, query);
   const answered = index.entries.map(({ kind }, i) => (kind === answerKind ? answeredTerms(index, i, terms) : []));
   const answers = index.entries.filter((_, i) => answered[i].length > 0);
-  const matches = index.entries.flatMap(({ kind }, i) => (kind === answerKind ? [] : match(index, i, terms)));
-  if (answers.length === 0) return rank(matches);
-  const others = rank(matches.filter(r => r.hasAll));
+  const scored = index.entries.flatMap(({ kind }, i) => (kind === answerKind ? [] : match(index, i, terms)));
+  if (answers.length === 0) return rank(scored);
+  const others = rank(scored.filter(r => r.hasAll));
   if (others.some(r => r.kind === lessonKind)) return [...answers, ...others];
   const rest = terms.filter(term => !answered.flat().includes(term));
   return [...answers, ...relatedLessons(index, rest), ...others];
