@@ -1,6 +1,7 @@
 package page_test
 
 import (
+	"encoding/json"
 	"net/http"
 	"net/http/httptest"
 	"os"
@@ -52,36 +53,103 @@ func TestLanguageSwitch(t *testing.T) {
 	}
 }
 
-func TestRootOpensInLastLanguage(t *testing.T) {
+// A visitor browses the index and one lesson of the multilingual site.
+type visitor struct {
+	*browser
+	site string
+}
+
+// newVisitor makes the test parallel. The server redirects index.html to the directory, as some hosts do.
+func newVisitor(t *testing.T) visitor {
 	dir := writeSiteFiles(t, `^(index|lesson|queue)\.`)
 	t.Parallel() // not earlier, because writing the site changes the process's language
 	server := httptest.NewServer(http.FileServer(http.Dir(dir)))
-	defer server.Close()
+	t.Cleanup(server.Close)
 	if err := os.WriteFile(filepath.Join(dir, "favicon.ico"), nil, 0o666); err != nil {
 		t.Fatal(err)
 	}
 	b := startBrowser(t)
 	b.beforeEachPage(`Object.defineProperty(navigator, "connection", {value: {saveData: true}})`) // the site lacks what it would prefetch
-	awaitIndex := func(language string) {
-		b.Helper()
-		b.await(`document.documentElement.lang === "` + language + `" && document.querySelector("#library.open")`)
-	}
-	openRoot := func() {
-		b.navigate("about:blank")
-		run(b, chromedp.Evaluate[bool](`setTimeout(() => location.assign("`+server.URL+`/#library")), true`))
-	}
-	b.navigate(server.URL + "/queue.zh.html")
-	b.await(`typeof run === "object"`)
-	openRoot()
-	awaitIndex("zh")
+	b.beforeEachPage(`navigation.addEventListener("navigate", event => (window.isLeaving = !event.destination.sameDocument))`)
+	return visitor{b, server.URL}
+}
 
-	b.click("a[hreflang=en]", "")
-	awaitIndex("en")
-	openRoot()
-	awaitIndex("en")
+func (v visitor) setBrowserLanguages(tags ...string) {
+	list, _ := json.Marshal(tags)
+	v.beforeEachPage(`Object.defineProperty(navigator, "languages", {configurable: true, value: ` + string(list) + `})`)
+}
 
-	b.click("a[hreflang=zh]", "")
-	awaitIndex("zh")
-	b.back()
-	awaitIndex("en")
+// awaitIndex waits until the index has started in a language, and is not about to redirect.
+func (v visitor) awaitIndex(language string) {
+	v.Helper()
+	v.await(`document.documentElement.lang === "` + language + `" && document.querySelector("#progress progress") && !window.isLeaving`)
+}
+
+// expectRoot opens the root as from the address bar, and checks its language.
+func (v visitor) expectRoot(language string) {
+	v.Helper()
+	v.navigate("about:blank")
+	run(v.browser, chromedp.Evaluate[bool](`setTimeout(() => location.assign("`+v.site+`/#library")), true`))
+	v.awaitIndex(language)
+	expect(v.browser, `location.hash`, "#library")
+}
+
+func (v visitor) openLesson(file string) {
+	v.Helper()
+	v.navigate(v.site + "/" + file)
+	v.await(`typeof run === "object"`)
+}
+
+func TestRootFollowsBrowserWithoutChoice(t *testing.T) {
+	v := newVisitor(t)
+	v.setBrowserLanguages("en-US@posix", "zh-TW", "en", "zh")
+	v.expectRoot("en")
+
+	v.setBrowserLanguages("fr", "zh-CN", "en")
+	v.expectRoot("zh")
+	v.back()
+	v.await(`location.href === "about:blank"`)
+
+	v.openLesson("queue.html")
+	v.click("a.home", "")
+	v.awaitIndex("en")
+	v.expectRoot("zh")
+
+	run(v.browser, chromedp.Evaluate[bool](`localStorage.setItem("lockstep.language", "en"), true`)) // as earlier sites did
+	v.expectRoot("en")
+}
+
+func TestOnlyChoiceChangesLanguageOfRoot(t *testing.T) {
+	v := newVisitor(t)
+	v.expectRoot("en")
+	v.click("a[hreflang=zh]", "")
+	v.awaitIndex("zh")
+	v.back()
+	v.awaitIndex("en")
+
+	v.openLesson("queue.html")
+	v.expectRoot("zh")
+
+	run(v.browser, chromedp.Evaluate[bool](`document.querySelector("a[hreflang=en]").dispatchEvent(new Event("contextmenu"))`))
+	v.expectRoot("zh")
+
+	// The context menu opens a link without a click.
+	run(v.browser, chromedp.Evaluate[bool](`setTimeout(() => location.assign(document.querySelector("a[hreflang=en]").href)), true`))
+	v.awaitIndex("en")
+	v.openLesson("queue.zh.html")
+	v.expectRoot("en")
+}
+
+func TestChoiceOfLanguageWithoutStorage(t *testing.T) {
+	v := newVisitor(t)
+	v.setBrowserLanguages("zh-CN")
+	v.beforeEachPage(`for (const name of ["localStorage", "sessionStorage"]) {
+		Object.defineProperty(window, name, {get() { throw new DOMException("forbidden", "SecurityError"); }});
+	}`)
+	v.expectRoot("zh")
+	v.click("a[hreflang=en]", "")
+	v.awaitIndex("en")
+	v.openLesson("queue.zh.html")
+	v.do(chromedp.Navigate(v.site + "/"))
+	v.awaitIndex("en")
 }
