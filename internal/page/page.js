@@ -632,13 +632,7 @@ addEventListener("keydown", e => {
   if (keyActions[action]) { e.preventDefault(); keyActions[action](); }
 });
 
-let touch;
-addEventListener("touchstart", e => { touch = e.touches.length === 1 && !e.target.closest("#go, .board, nav") ? e.touches[0] : undefined; }, { passive: true });
-addEventListener("touchend", e => {
-  if (!touch || !getSelection().isCollapsed) return;
-  const dx = e.changedTouches[0].clientX - touch.clientX, dy = e.changedTouches[0].clientY - touch.clientY;
-  if (Math.abs(dx) > 50 && Math.abs(dx) > 2 * Math.abs(dy)) dx < 0 ? next() : back();
-});
+lessonUI.onSwipe(next, back);
 
 // On paper there is the whole run.
 addEventListener("beforeprint", () => { lanes(card - 1); code(Math.min(place, card - 1)); for (const li of $("rows").children) li.hidden = false; fill($("why"), ...ending()); });

@@ -19,7 +19,8 @@ func startPhone(t *testing.T) *browser {
 	return b
 }
 
-// phoneProblems lists what keeps a compact page from scrolling as a whole, and the buttons that are too small to touch.
+// phoneProblems lists what keeps a compact page from scrolling as a whole, and the buttons that are too small for a finger or
+// for their label.
 const phoneProblems = `(() => {
 	const problems = [];
 	const visible = selector => [...document.querySelectorAll(selector)].filter(e => e.checkVisibility({ visibilityProperty: true }));
@@ -36,6 +37,7 @@ const phoneProblems = `(() => {
 	for (const e of visible("button, .button, select")) {
 		const { width, height } = e.getBoundingClientRect();
 		if (Math.min(width, height) < fingertip - 0.5) problems.push(name(e) + " measures " + width + " by " + height);
+		if (e.scrollWidth > e.clientWidth + 1) problems.push(name(e) + " is narrower than its label");
 	}
 	return problems;
 })()`

@@ -7,6 +7,7 @@ import (
 	"github.com/chromedp/cdproto/accessibility"
 	"github.com/chromedp/cdproto/input"
 	"github.com/chromedp/chromedp"
+	"github.com/chromedp/chromedp/kb"
 
 	"lockstep/internal/repotest/uitest"
 )
@@ -23,6 +24,52 @@ func (b *browser) swipe(fromX, fromY, toX, toY float64) {
 	touch(input.DispatchTouchEventTypeTouchStart, &input.TouchPoint{X: fromX, Y: fromY})
 	touch(input.DispatchTouchEventTypeTouchMove, &input.TouchPoint{X: toX, Y: toY})
 	touch(input.DispatchTouchEventTypeTouchEnd)
+}
+
+// swipeLeftOver swipes to the left across the middle of an element.
+func (b *browser) swipeLeftOver(selector string) {
+	b.Helper()
+	y := run(b, chromedp.Evaluate[float64](fmt.Sprintf(`(({ top, bottom }) => (Math.max(top, 0) + Math.min(bottom, innerHeight)) / 2)
+		(document.querySelector(%q).getBoundingClientRect())`, selector)))
+	run(b, chromedp.Evaluate[bool](`window.swiped = false, addEventListener("touchend", () => { swiped = true; }, { once: true }), true`))
+	b.swipe(280, y, 80, y)
+	b.await(`swiped`)
+}
+
+func TestSwipeStepsOnlyWhereItHasNoOtherJob(t *testing.T) {
+	t.Parallel()
+	b := startBrowser(t)
+	b.resize(shortPhone)
+	b.navigate(serveSite(t, nil) + "queue.html#lesson=queue,edition=2,step=5")
+	expectNoStep := func(selector string) {
+		t.Helper()
+		before := run(b, chromedp.Evaluate[int](`place`))
+		b.swipeLeftOver(selector)
+		if after := run(b, chromedp.Evaluate[int](`place`)); after != before {
+			t.Errorf("a swipe over %s went from step %d to %d", selector, before+1, after+1)
+		}
+	}
+
+	b.tapText("#whatif", "")
+	b.await(`document.querySelector(".targets")`)
+	visit{b, nil, shortPhone.String()}.inspect("moves")
+	expectNoStep(".targets")
+	expectNoStep(".ideas")
+	expectNoStep("#topology") // in view above the menu
+	b.hit(kb.Escape)
+
+	b.hit("?")
+	b.await(`$("about").open`)
+	expectNoStep("#about")
+	b.hit(kb.Escape)
+
+	expect(b, `Object.assign($("topology").querySelector("svg").style, { flex: "none", width: "200vw" }), true`, true)
+	expectNoStep("#topology") // it now scrolls sideways
+
+	b.hit("E")
+	b.await(`bench.editor`)
+	expectNoStep("#editor")
+	expectNoStep("h1")
 }
 
 // TestTouchAndAccessibility steps through a run with swipes on a phone-sized screen, and checks the accessibility tree.

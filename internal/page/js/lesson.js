@@ -11,6 +11,7 @@ export { Playback } from "./playback.js";
 export { chosenPath, forgetPredictions, isCompleted, loadPredictions, markSeen, savePrediction } from "./progress.js";
 export { pressInQuiz } from "./quiz.js";
 export { Stage } from "./stage.js";
+export { onSwipe } from "./swipe.js";
 export { highlightRecipe } from "./syntax.js";
 export { Timeline } from "./timeline.js";
 export { stillView } from "./topology.js";
