@@ -112,6 +112,7 @@ type siteCourse struct {
 
 	Stops      []stop            `json:"stops"`
 	Start      stop              `json:"start"`
+	StartLabel string            `json:"startLabel"` // of the button that leads to an item's first action
 	Successors map[string]string `json:"successors"`
 
 	// The files that pages prefetch.
@@ -122,6 +123,7 @@ type siteCourse struct {
 // newSiteCourse links the items of the course. A site without the simulator has only those that the user watches.
 func newSiteCourse(suffix string) *siteCourse {
 	s := &siteCourse{Successors: course.Successors, Finale: course.Finale + suffix + "?finale", Suffix: suffix}
+	s.StartLabel = msg.T("course.start")
 	s.Scripts = []string{scriptURL(sharedScript, lessonScript(HasSimulator()))}
 	if HasSimulator() {
 		s.Scripts = append(s.Scripts, scriptURL(shellScript, shellBundle), scriptURL(challengeScript, challengeBundle))

@@ -429,6 +429,9 @@ let elsewhere = (link, step) => {
 
 let lastPlace = () => card; // a playground shows no summary of a run that has not ended
 
+/** Reports whether a second tap on Next would lose the current step: it asks a question, or is the summary. */
+const mustBeSeen = () => place === card || open(place) !== undefined;
+
 function go(to, said = []) {
   if (awaited) return;
   const showStep = lessonUI.holdControls($("why"), $("go"));
@@ -437,6 +440,7 @@ function go(to, said = []) {
   overview = undefined;
   place = Math.max(0, Math.min(to, lastPlace()));
   news = said;
+  if (mustBeSeen()) lessonUI.guardNewScreen();
   const i = Math.min(place, card - 1);
   document.body.classList.toggle("ending", place === card);
   document.body.classList.toggle("compared", place === card && !!run.comparison && !following());

@@ -1,13 +1,15 @@
 // The bar on the page of a course item: its place in the course, its introduction, and the button that leads on.
 
 import { button, html } from "./dom.js";
+import "./double-tap.js";
 import "./enter.js";
 import { keepLanguage } from "./language.js";
 import { canKeep, globals } from "./local.js";
 import { withoutPunctuation } from "./pasted.js";
 import { prefetch } from "./prefetch.js";
 import { isCompleted, onProgress, savePlace, savePosition, savedPlace, savedPosition } from "./progress.js";
-import { filesFrom, following, resume, simulatorFiles } from "./route.js";
+import { filesFrom, following, resume, simulatorFiles, startLabel } from "./route.js";
+import { startButton } from "./start-button.js";
 import { isCompact } from "./window.js";
 
 const query = withoutPunctuation(location.search);
@@ -63,6 +65,8 @@ class Item {
     }
 
     if (this.guided) hideFeatures(bar.dataset.hides?.match(/\w+/g) ?? []);
+
+    bar.prepend(startButton(this.kind ?? "", startLabel));
 
     this.button = /** @type {HTMLAnchorElement} */ (bar.querySelector(".onward"));
     if (this.guided) savePosition(this.id);
@@ -126,6 +130,7 @@ class Item {
   /** Folds the introduction, as a board needs on any screen. */
   fold() {
     this.#bar.querySelector("details")?.removeAttribute("open");
+    this.#bar.querySelector(".start")?.remove();
   }
 }
 

@@ -3,6 +3,7 @@
 export { comparisonSummary, comparisonTabs, isOverviewStep, nextRun, overviewStep } from "./comparison.js";
 export { confirmView } from "./confirm.js";
 export { courseItem } from "./course.js";
+export { guardNewScreen } from "./double-tap.js";
 export { addressedLink, editionNote, missingRunText, originalLink, placeFragment } from "./edition.js";
 export { actionOf, keyHelp, leavePage } from "./keys.js";
 export { limitsView } from "./limits.js";

@@ -2,6 +2,7 @@
 
 import { overviewStep } from "./comparison.js";
 import { button, byId, html } from "./dom.js";
+import { guardNewScreen } from "./double-tap.js";
 import { moveFocus } from "./keys.js";
 import { noteView, notesView, paragraph, rowView, tableView } from "./overview-view.js";
 import { loadPredictions, markSeen, savePrediction } from "./progress.js";
@@ -67,9 +68,11 @@ export class OverviewPlayer {
   /** @param {number} index of a screen; the summary follows the last */
   go(index) {
     const { screens, run } = this;
-    if (index !== this.index) this.asked = Math.max(0, this.unanswered());
+    const isNewScreen = index !== this.index;
+    if (isNewScreen) this.asked = Math.max(0, this.unanswered());
     this.index = Math.max(0, Math.min(index, screens.length));
     const screen = screens[this.index];
+    if (isNewScreen && screen?.asks) guardNewScreen();
     if (this.text.contains(document.activeElement)) this.text.focus({ preventScroll: true });
     if (screen) this.showScreen(screen);
     else this.showSummary();

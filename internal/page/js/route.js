@@ -9,12 +9,15 @@ import { isCompleted, releasedPosition, savedPlace, savedPosition } from "./prog
 
 /**
  * page.siteCourse in Go. Only the pages of the course have it.
- * @type {{stops: Stop[], start: Stop, successors: Record<string, string>, scripts: string[], simulator?: string[]}}
+ * @type {{stops: Stop[], start: Stop, startLabel: string, successors: Record<string, string>, scripts: string[], simulator?: string[]}}
  */
 const route = JSON.parse(document.getElementById("route")?.textContent ?? "null");
 
 /** The addresses of the simulator, which includes the editor, and of its translation. A site may have neither. */
 export const simulatorFiles = route?.simulator ?? [];
+
+/** The label of the button that starts an item. */
+export const startLabel = route?.startLabel ?? "";
 
 /** @param {string | null} id */
 const indexOf = id => route.stops.findIndex(stop => stop.id === id);

@@ -1,6 +1,7 @@
 // The index's screens: the front with the chapters, each chapter's opening and ending, the comparison and the library.
 
 import { byId, html } from "./dom.js";
+import { guardNewScreen } from "./double-tap.js";
 import { chooseCommands, offerOwnLock } from "./ending.js";
 import { withoutPunctuation } from "./pasted.js";
 import { prefetch } from "./prefetch.js";
@@ -111,6 +112,7 @@ export function startScreens() {
     const link = target instanceof Element && target.closest(".chapter a, .skipped a");
     if (link instanceof HTMLElement) savePosition(items.find(item => addressOf(item) === addressOf(link))?.dataset.stop ?? "");
   });
+  addEventListener("hashchange", guardNewScreen);
   addEventListener("hashchange", showScreen);
   addEventListener("hashchange", showProgress);
   chooseCommands();
