@@ -81,7 +81,7 @@ export class OverviewPlayer {
     this.back.ariaDisabled = String(this.index === 0);
     this.next.ariaDisabled = String(!screen);
     if (run.lesson) markSeen(run.lesson, this.index, screens.length, true);
-    bringIntoView(this.text, this.element);
+    bringIntoView(screen ? this.text : this.picture, this.element); // the summary is read from its table's column names
     this.onMove();
   }
 
