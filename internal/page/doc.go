@@ -6,6 +6,7 @@
 // Package internal/page/pagedata converts a run to JSON, which this package embeds in the page. Package internal/presentation/scene/svg lays out
 // the topology view in Go, and the modules in internal/page/js only display and animate its shapes. style.go defines the kinds
 // of window for which the style sheets have layouts. keys.go embeds the table of keys, which js/keys.js reads.
+// js/swipe.js decides which swipes step a lesson, and js/double-tap.js drops a tap that was aimed at the previous screen.
 //
 // # The playground
 //
@@ -24,4 +25,7 @@
 // Go renders the course from course.html, and scripts add only the stored progress. They reach the storage through
 // js/local.js, because from disk it may be that of a shared frame. js/search.js repeats the scoring of package
 // internal/i18n/search.
+//
+// Before other scripts read a page's address, js/pasted.js removes what another site has added to it. That file lists the
+// site's own query parameters.
 package page

@@ -5,15 +5,15 @@ import "./double-tap.js";
 import "./enter.js";
 import { keepLanguage } from "./language.js";
 import { canKeep, globals } from "./local.js";
-import { withoutPunctuation } from "./pasted.js";
+import { addressedName, cleanAddress } from "./pasted.js";
 import { prefetch } from "./prefetch.js";
 import { isCompleted, onProgress, savePlace, savePosition, savedPlace, savedPosition } from "./progress.js";
 import { filesFrom, following, resume, simulatorFiles, startLabel } from "./route.js";
 import { startButton } from "./start-button.js";
 import { isCompact } from "./window.js";
 
-const query = withoutPunctuation(location.search);
-if (query !== location.search) history.replaceState(history.state, "", location.pathname + query + location.hash);
+cleanAddress();
+addEventListener("popstate", cleanAddress); // a new fragment does not load the page again
 
 /** The bars that internal/page/course.html has rendered. A lesson that is watched and then fixed has two. */
 const bars = [...document.querySelectorAll(".course")].filter(bar => bar instanceof HTMLElement);
@@ -141,7 +141,7 @@ class Item {
 function showIfReached(comparisonBar) {
   const { stop, query: fragment } = comparisonBar.dataset;
   const isAtPosition = savedPosition() === stop || resume().id === stop;
-  if (location.hash === fragment && isAtPosition) history.replaceState({ isInCourse: true }, "");
+  if (`#${addressedName()}` === fragment && isAtPosition) history.replaceState({ isInCourse: true }, "");
   comparisonBar.hidden = !history.state?.isInCourse;
 }
 

@@ -6,8 +6,8 @@ import { button, byId, formatter, html, reducedMotion } from "./dom.js";
 import { pressContinue } from "./enter.js";
 import { actionOf, leavePage, showKeyHelp } from "./keys.js";
 import { Playback } from "./playback.js";
-import { choosePath, isCompleted, markCompleted, onProgress } from "./progress.js";
-import { chooseRow, startScreens } from "./screens.js";
+import { addSeenStep, choosePath, isCompleted, markCompleted, onProgress, seenSteps } from "./progress.js";
+import { addressedScreen, chooseRow, startScreens, updateTranslationLinks } from "./screens.js";
 import { closest, search } from "./search.js";
 import { Topology } from "./topology.js";
 
@@ -61,8 +61,22 @@ const isComparing = () => byId("compare").matches(".open");
 /** The front is only about one release. */
 const lastPhase = () => (isComparing() ? totalPhase : totalPhase - 1);
 
-/** @type {Set<number>} the phases that the user has seen in the comparison */
-const seen = new Set();
+/** Puts the comparison's size and phase in the address, so that a reload, a link and the other language show them too. */
+function writeAddress() {
+  const clients = sizes[slider.valueAsNumber];
+  const isAtStart = clients === initialClients && phase === 0;
+  const fragment = isAtStart ? "#compare" : `#compare,clients=${clients},step=${phase + 1}`;
+  const isLeaving = addressedScreen() !== byId("compare"); // playback can run between a click and its hashchange event
+  if (isLeaving || fragment === location.hash) return;
+  history.replaceState(history.state, "", fragment);
+  updateTranslationLinks();
+}
+
+/**
+ * Returns a number that writeAddress has put in the address, or NaN.
+ * @param {string} name
+ */
+const addressed = name => Number(location.hash.match(`,${name}=(\\d+)`)?.[1]);
 
 function draw() {
   const selected = isComparing() ? slider.valueAsNumber : sizes.length - 1;
@@ -86,8 +100,11 @@ function draw() {
   byId("conclusion").replaceChildren(...concluded.map(({ title, conclusions }) =>
     html("div", {}, html("b", {}, title), ...conclusions[selected].map(part => html("p", {}, [part].flat()[0])))));
   if (!isComparing()) return;
-  if (phase > 0) courseItem?.makeRoom();
-  if (courseItem && seen.add(phase).size === phaseButtons.length) markCompleted(courseItem.key);
+  writeAddress();
+  if (!courseItem) return;
+  if (phase > 0) courseItem.makeRoom();
+  addSeenStep(courseItem.key, phase);
+  if (seenSteps(courseItem.key).size >= phaseButtons.length) markCompleted(courseItem.key);
 }
 
 /** @param {number} index */
@@ -106,9 +123,17 @@ function followVisibility() {
   if (playback.playing !== (wanted && visible)) playback.setPlaying(wanted && visible);
 }
 
-/** Starts from the first phase. A front that does not play shows the result instead. */
+/** Shows the size and the phase that the address has, or else the first ones. */
+function openComparison() {
+  const clients = addressed("clients");
+  slider.valueAsNumber = sizes.indexOf(sizes.includes(clients) ? clients : initialClients);
+  showPhase((addressed("step") || 1) - 1);
+}
+
+/** Opens the comparison, or starts the front from its first phase. A front that does not play shows the result instead. */
 function restart() {
-  showPhase(isComparing() || autoplay ? 0 : lastPhase());
+  if (isComparing()) openComparison();
+  else showPhase(autoplay ? 0 : lastPhase());
   suspended = autoplay && !isComparing();
   followVisibility();
 }

@@ -52,6 +52,15 @@ export const savePlace = (item, fragment) => siteStore.set(placePrefix + item, f
 /** @param {string} item */
 export const savedPlace = item => siteStore.get(placePrefix + item);
 
+/** @param {string} key a lesson's name, or the key of another activity */
+export const seenSteps = key => new Set(siteStore.get(seenPrefix + key)?.split(" "));
+
+/**
+ * @param {string} key
+ * @param {number} step counting from 0
+ */
+export const addSeenStep = (key, step) => siteStore.set(seenPrefix + key, [...seenSteps(key).add(String(step))].join(" "));
+
 /**
  * Records that the user has seen a step of a lesson. As in the terminal, the summary completes the lesson only if they have
  * seen at least half of the steps.
@@ -61,9 +70,8 @@ export const savedPlace = item => siteStore.get(placePrefix + item);
  * @param {boolean} isLastRun false if another run of the lesson follows
  */
 export function markSeen(lesson, step, steps, isLastRun) {
-  const seen = new Set(siteStore.get(seenPrefix + lesson)?.split(" "));
-  if (step < steps) siteStore.set(seenPrefix + lesson, [...seen.add(String(step))].join(" "));
-  else if (isLastRun && 2 * seen.size >= steps) markCompleted(lesson);
+  if (step < steps) addSeenStep(lesson, step);
+  else if (isLastRun && 2 * seenSteps(lesson).size >= steps) markCompleted(lesson);
 }
 
 /**

@@ -3,7 +3,7 @@
 import { byId, html } from "./dom.js";
 import { guardNewScreen } from "./double-tap.js";
 import { chooseCommands, offerOwnLock } from "./ending.js";
-import { withoutPunctuation } from "./pasted.js";
+import { addressedName } from "./pasted.js";
 import { prefetch } from "./prefetch.js";
 import { isCompleted, markCompleted, onProgress, releasedPosition, savePosition, savedPosition } from "./progress.js";
 import { filesFrom, following, hasNewItems, missed, resume } from "./route.js";
@@ -67,7 +67,7 @@ function showProgress() {
     link.ariaCurrent = chapter.id === next.id || own.some(item => item.dataset.stop === next.id) ? "step" : null;
     select("small", link)[0].textContent = `${done}/${own.length}`;
     select("progress", link)[0].setAttribute("value", String(done));
-    select(".onward", chapter)[0].setAttribute("href", addressOf(own.find(item => !isFinished(item)) ?? own[0]));
+    select(".onward", chapter)[0].setAttribute("href", fromIndex(following(chapter.id, true)));
     const learned = byId(chapter.id.replace("chapter", "learned"));
     select(".onward", learned)[0].setAttribute("href", fromIndex(following(learned.id, false)));
     showSkipped(learned, own);
@@ -77,15 +77,26 @@ function showProgress() {
   offerOwnLock();
 }
 
-/** Opens the screen that the address names or points into. Released addresses name parts of the library and the comparison. */
-function showScreen() {
-  const target = document.getElementById(withoutPunctuation(location.hash).slice(1));
-  const isCompared = target?.closest("#controls, #chart");
-  const screen = isCompared ? byId("compare") : target?.closest(".screen");
-  for (const other of select(".screen")) other.classList.toggle("open", other === screen);
+/** Makes the links to the other languages lead to the current fragment. */
+export function updateTranslationLinks() {
   for (const a of document.querySelectorAll("a")) {
     if (a.hreflang) a.hash = location.hash;
   }
+}
+
+/** Returns the screen that the address names or points into. Released addresses name parts of the library and the comparison. */
+export function addressedScreen() {
+  const target = document.getElementById(addressedName());
+  const isCompared = target?.closest("#controls, #chart");
+  return isCompared ? byId("compare") : target?.closest(".screen");
+}
+
+/** Opens the screen of the address. */
+function showScreen() {
+  const target = document.getElementById(addressedName());
+  const screen = addressedScreen();
+  for (const other of select(".screen")) other.classList.toggle("open", other === screen);
+  updateTranslationLinks();
   if (!(screen instanceof HTMLElement)) return;
   if (screen === target) scrollTo(0, 0);
   else target?.scrollIntoView();
@@ -106,11 +117,17 @@ export function chooseRow(number) {
   else select("#map a")[number - 1]?.click();
 }
 
+/**
+ * Returns the ID of the stop to which a link of a screen leads: an item, or what follows the opening of a chapter.
+ * @param {HTMLElement} link
+ */
+const destinationOf = link => link.dataset.stop ?? following(link.closest(".chapter")?.id ?? "", true).id;
+
 /** Shows the screens and the progress, and keeps them up to date. */
 export function startScreens() {
   addEventListener("click", ({ target }) => {
     const link = target instanceof Element && target.closest(".chapter a, .skipped a");
-    if (link instanceof HTMLElement) savePosition(items.find(item => addressOf(item) === addressOf(link))?.dataset.stop ?? "");
+    if (link instanceof HTMLElement) savePosition(destinationOf(link));
   });
   addEventListener("hashchange", guardNewScreen);
   addEventListener("hashchange", showScreen);

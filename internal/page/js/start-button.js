@@ -1,6 +1,7 @@
 // The button that leads to an item's first action, where a small window has no room for that on its first screen.
 
 import { button, html } from "./dom.js";
+import { guardNewScreen } from "./double-tap.js";
 import { bringIntoView, isCompact } from "./window.js";
 
 /**
@@ -27,6 +28,7 @@ export function startButton(kind, label) {
   function showControl() {
     const control = findControl();
     if (control) bringIntoView(control, control.parentElement ?? control);
+    guardNewScreen();
   }
 
   const start = button(label, showControl, { class: "start primary", hidden: "" });
