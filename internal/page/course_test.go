@@ -329,6 +329,23 @@ func TestContinuePassesFinishedItems(t *testing.T) {
 	}
 }
 
+func TestContinuePassesFinishedChapter(t *testing.T) {
+	t.Parallel()
+	site, b := serveSite(t, nil), startBrowser(t)
+	b.navigate(site + "#chapter-2")
+	const finishChapter = `document.querySelectorAll("#chapter-2 a[data-key]").forEach(item => {
+		localStorage.setItem("lockstep.completed." + item.dataset.key, "true");
+	}), true`
+	expect(b, finishChapter, true)
+	b.reloadPage()
+	for _, want := range []string{"learned-2", "chapter-3"} { // the first visit finishes the chapter's closing screen
+		b.navigate(site + "#chapter-2")
+		b.follow("#chapter-2 .onward", "Continue")
+		expect(b, `location.hash`, "#"+want)
+		expect(b, storedPosition, want)
+	}
+}
+
 // A lesson defines each of its item's terms once, at the step that walkthrough.Terms chooses for the terminal too.
 func TestLessonsDefineTermsAsInTerminal(t *testing.T) {
 	t.Parallel()

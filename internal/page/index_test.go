@@ -7,6 +7,8 @@ import (
 
 	"github.com/chromedp/cdproto/emulation"
 	"github.com/chromedp/chromedp"
+
+	"lockstep/internal/course"
 )
 
 // prefer sets a media feature, such as prefers-color-scheme.
@@ -107,4 +109,23 @@ func TestComparisonNeverFavorsTheHerd(t *testing.T) {
 		expect(b, countExpr("#queue .notifies:not(.legend)"), 1)
 		expect(b, fmt.Sprintf(`(([herd, queue]) => herd.requests[%d] > queue.requests[%[1]d])(%s.locks)`, i, showcase), true)
 	}
+}
+
+func TestComparisonSurvivesReload(t *testing.T) {
+	t.Parallel()
+	site, b := serveSite(t, nil), startBrowser(t)
+	b.openItem(site, firstOf(course.Compare))
+	b.click("#phases button", "Release")
+	b.click("#phases button", "Total")
+	b.click("#presets button", "100")
+	b.reloadPage()
+	b.await(`document.querySelector("#phases [aria-pressed=true]")`)
+	expect(b, `document.getElementById("size").textContent`, "100")
+	expect(b, `document.getElementById("total").ariaPressed`, "true")
+	expect(b, onwardExpr+`.map(a => a.textContent).join()`, "Skip")
+	b.click("#phases button", "Next holder") // the only phase that is left to see
+	expect(b, onwardExpr+`.map(a => a.textContent).join()`, "Continue Enter")
+
+	b.navigate(site + "index.html#compare,clients=7,step=9")
+	b.await(`location.hash === "#compare,clients=5,step=4"`)
 }

@@ -119,6 +119,32 @@ func TestEveryKindOfLinkSurvivesPunctuation(t *testing.T) {
 	}
 }
 
+func TestForeignParametersChangeNothing(t *testing.T) {
+	t.Parallel()
+	site, b := serveSite(t, nil), startBrowser(t)
+	const hasBar = `document.querySelector("` + courseBar + `") !== null`
+	for _, c := range []struct{ link, condition string }{
+		{"herd.html?course&utm_source=x", hasBar},
+		{"herd.html?utm_source=x&course=", hasBar},
+		{"herd.html?course?utm_source=x", hasBar},
+		{"herd.html?utm_campaign=course&course=cs101", "!(" + hasBar + `) && location.search.includes("cs101")`},
+		{"herd.html?answered&utm_source=x", `skipsQuiz()`},
+		{"queue.html?course#edition=2,step=3&utm_source=x", `place === 2`},
+		{"queue.html?course#edition=2,step=2&utm_source=x", `place === 1`}, // only the fragment changes
+		{"finale.html?fbclid=x&finale", `isFinale()`},
+		{"given-up.html?exercise&utm_source=x", hasBar},
+		{"task-tree.html?course&utm_source=x", hasBar},
+		{"challenge-no-lock.html?course&utm_source=x", hasBar},
+		{"index.html#chapter-3?utm_source=x", `document.querySelector("#chapter-3.open") !== null`},
+	} {
+		b.navigate(site + c.link)
+		b.awaitLayout()
+		if !run(b, chromedp.Evaluate[bool](c.condition)) {
+			t.Errorf("at %s, this is false: %s", c.link, c.condition)
+		}
+	}
+}
+
 func TestRefusedChallengeLinkLeavesAGame(t *testing.T) {
 	t.Parallel()
 	site, b := serveSite(t, nil), startBrowser(t)

@@ -53,6 +53,22 @@ func TestFailoverOpensOnItsOverview(t *testing.T) {
 	b.awaitText("#all output", "1 / 9")
 }
 
+func TestOverviewSummaryOpensAtItsColumnNames(t *testing.T) {
+	t.Parallel()
+	b := startBrowser(t)
+	b.open(uitest.Record(t, "failover"))
+	for _, w := range []window{shortPhone, smallPhone, phoneSideways} {
+		b.resize(w)
+		b.hit(kb.Home)
+		b.awaitLayout()
+		b.hit(kb.End)
+		b.awaitText("#all output", "9 / 9")
+		if top := run(b, chromedp.Evaluate[float64](`document.querySelector("#all tr").getBoundingClientRect().top`)); top < 0 {
+			t.Errorf("at %v, the column names start %.0f px above the screen", w, -top)
+		}
+	}
+}
+
 func TestOverviewNamesItsSettings(t *testing.T) {
 	t.Parallel()
 	b := startBrowser(t)

@@ -227,6 +227,35 @@ func TestOutputLeavesTheIntroductionOfATaskInView(t *testing.T) {
 	b.await(uncovered(`document.querySelector("#output p")`) + " && " + uncovered(`document.querySelector("#output > :last-child > :last-child")`))
 }
 
+func TestItemLeadsToItsFirstActionOnPhone(t *testing.T) {
+	t.Parallel()
+	site, b := serveSite(t, nil), startBrowser(t)
+	const skipIsInHeader = `document.querySelector(".course .onward").getBoundingClientRect().bottom <=
+		document.querySelector("header").getBoundingClientRect().bottom`
+	for _, c := range []struct{ page, action string }{
+		{"challenge-no-lock.html?course", "#choices button"},
+		{"task-tree.html?course", "#prompt"},
+	} {
+		b.resize(smallPhone)
+		b.navigate(site + c.page)
+		b.awaitLayout()
+		if !run(b, chromedp.Evaluate[bool](`document.querySelector(".course .start") !== null`)) {
+			t.Fatalf("%s has no Start button", c.page)
+		}
+		b.tap(".course .start")
+		b.await(inViewExpr(c.action))
+		expect(b, skipIsInHeader, true)
+
+		b.resize(window{375, 1200, true})
+		b.await(`document.querySelector(".course .start").hidden`)
+	}
+
+	b.resize(smallPhone)
+	b.navigate(site + "herd.html?course") // a lesson scrolls by itself
+	b.await(inViewExpr("#next"))
+	expect(b, skipIsInHeader, true)
+}
+
 func TestQuestionLeavesNextInViewOnPhone(t *testing.T) {
 	t.Parallel()
 	site := serveSite(t, nil)

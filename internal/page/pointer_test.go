@@ -123,7 +123,7 @@ func (v visit) inspect(moment string) {
 func (v visit) finish() {
 	v.Helper()
 	v.awaitItem(v.item)
-	v.await(inViewExpr(".course .onward:not(.primary)") + "&&" + uncovered(`document.querySelector(".course details[open] > p")`))
+	v.await(`document.querySelector(".course .onward:not(.primary)") && ` + uncovered(`document.querySelector(".course details[open] > p")`))
 	switch v.item.Kind {
 	case course.Watch:
 		v.watch()

@@ -12,18 +12,21 @@ import (
 	"lockstep/internal/repotest/uitest"
 )
 
+// touch sends a touch event. A time of 0 stands for the present.
+func (b *browser) touch(kind input.DispatchTouchEventType, at input.TimeSinceEpoch, points ...*input.TouchPoint) {
+	b.Helper()
+	params := input.DispatchTouchEventParams{Type: kind, Timestamp: at, TouchPoints: append([]*input.TouchPoint{}, points...)}
+	if _, err := chromedp.Call(b.ctx, input.DispatchTouchEvent, params); err != nil {
+		b.Fatal(err)
+	}
+}
+
 // swipe performs a touch gesture from one point to another.
 func (b *browser) swipe(fromX, fromY, toX, toY float64) {
 	b.Helper()
-	touch := func(kind input.DispatchTouchEventType, points ...*input.TouchPoint) {
-		_, err := chromedp.Call(b.ctx, input.DispatchTouchEvent, input.DispatchTouchEventParams{Type: kind, TouchPoints: append([]*input.TouchPoint{}, points...)})
-		if err != nil {
-			b.Fatal(err)
-		}
-	}
-	touch(input.DispatchTouchEventTypeTouchStart, &input.TouchPoint{X: fromX, Y: fromY})
-	touch(input.DispatchTouchEventTypeTouchMove, &input.TouchPoint{X: toX, Y: toY})
-	touch(input.DispatchTouchEventTypeTouchEnd)
+	b.touch(input.DispatchTouchEventTypeTouchStart, 0, &input.TouchPoint{X: fromX, Y: fromY})
+	b.touch(input.DispatchTouchEventTypeTouchMove, 0, &input.TouchPoint{X: toX, Y: toY})
+	b.touch(input.DispatchTouchEventTypeTouchEnd, 0)
 }
 
 // swipeLeftOver swipes to the left across the middle of an element.
