@@ -77,3 +77,17 @@ func TestDoubleTapPassesNothing(t *testing.T) {
 		})
 	}
 }
+
+// On a phone that lies sideways, the menu's close button is over Skip.
+func TestDoubleTapOnDialogSkipsNothing(t *testing.T) {
+	t.Parallel()
+	b := startBrowser(t)
+	b.resize(phoneSideways)
+	b.beforeEachPage(countClicks)
+	b.navigate(serveSite(t, nil) + "session-expiry.html?course")
+	expect(b, `scrollTo(0, 0), true`, true)
+	b.hit("f")
+	b.await(`document.querySelector(".targets")`)
+	b.doubleTap(phoneSideways, "#about > form button", `!$("about").open`)
+	expect(b, storedPosition, "watch.session-expiry")
+}

@@ -36,3 +36,4 @@ function dropSecondTap(event) {
 addEventListener("pointerdown", ({ pointerType }) => (isMouse = pointerType === "mouse"), true);
 addEventListener("mousedown", dropSecondTap, true); // it would focus Skip, which Enter would then press
 addEventListener("click", dropSecondTap, true);
+addEventListener("close", guardNewScreen, true); // a dialog uncovers the page's buttons
