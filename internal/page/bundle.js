@@ -40,6 +40,7 @@ for (const [name, globalName] of Object.entries(entries)) {
     minify: true,
     target: "es2022",
     metafile: true,
+    preserveSymlinks: true, // licences recognizes a package by its path, even if node_modules is a link
     write: false,
     banner: { js: `// Code generated from internal/page/${source} by "make generate". DO NOT EDIT.` },
   });
