@@ -74,6 +74,11 @@ func TestDoubleTapPassesNothing(t *testing.T) {
 			expect(b, fmt.Sprintf(`go(neighbor(-1, %d)), true`, question), true)
 			b.doubleTap(w, "#next", `document.querySelector("#why div.choices")`)
 			expect(b, `place`, question)
+
+			// A quick tap at another place is meant for what is there.
+			expect(b, `$("back").scrollIntoView(), true`, true)
+			b.tapAgain(w, run(b, chromedp.Evaluate[[2]float64](inViewExpr("#back"))), time.Now().Add(-time.Second))
+			expect(b, fmt.Sprintf(`place < %d`, question), true)
 		})
 	}
 }
