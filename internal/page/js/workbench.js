@@ -1,39 +1,28 @@
 // The board of a playground: the lock in an editor or a listing, and the verdict on it. It takes the player's place, so that a
-// verdict is never seen beside another run. work.js says which code it shows.
+// verdict is never seen beside another run. editor-source.js says which code it shows.
 
-import { firstWork } from "./answers.js";
-import { checksum } from "./checksum.js";
 import { courseItem } from "./course.js";
 import { button, byId, html } from "./dom.js";
+import { expectedText, fetchSource, openWork } from "./editor-source.js";
 import { codePreview, guideView, solutionView, taskView } from "./exercise.js";
 import { summarize } from "./grade.js";
 import { actionOf, legendOf } from "./keys.js";
-import { earlierTexts, gradeOf, lastPassed, saveGrade, saveRun } from "./kept.js";
-import { claimLink, isOwnLink, isRunOf } from "./own-links.js";
+import { earlierTexts, gradeOf, saveGrade, saveRun } from "./kept.js";
+import { claimLink, isRunOf } from "./own-links.js";
 import { markCompleted } from "./progress.js";
 import { showEarlierTexts } from "./restore.js";
 import { isCanceled } from "./simulator.js";
 import { handOverBetweenPages } from "./tab.js";
 import { VerdictBoard } from "./verdict.js";
-import { Work, workOn } from "./work.js";
-import { renameWork, upgradeStorage } from "./work-upgrade.js";
+import { workOn } from "./work.js";
 
 /** @import { Diagnostic } from "./editor.js" */
+/** @import { EditorSource, Source } from "./editor-source.js" */
 /** @import { Exercise, Guide } from "./exercise.js" */
 /** @import { Verdict } from "./verdict.js" */
-/** @import { Lock } from "./work.js" */
+/** @import { Work } from "./work.js" */
 
 /** @typedef {"editor" | "listing" | ""} Mode */
-
-/**
- * The code that a link offers. It is a part of simulator.editorResponse in Go.
- * @typedef {{name: string, former: string[], base: string, original: string, continues?: string, earlier?: string, edited?: string}} Source
- */
-
-/**
- * simulator.editorResponse in Go, with the lock that the editor is about, and the link whose lesson grades it.
- * @typedef {Source & Guide & {lock: Lock, gradedLink: string, note?: string, opensAt?: string[]}} EditorSource
- */
 
 /**
  * A Run, for the player.
@@ -80,27 +69,6 @@ const warningView = text => html("pre", { class: "waiter" }, text);
  * @param {string} [text] is checked instead of the link's lock
  */
 const verdictRequest = (link, text) => JSON.stringify({ ask: text === undefined ? "check" : "grade", link, text });
-
-/**
- * Returns the lock of a source, whose work is then stored under its current name.
- * @param {Source} source
- * @returns {Lock}
- */
-function lockOf({ name, former, original, earlier }) {
-  upgradeStorage();
-  renameWork(former, name);
-  const start = earlier ?? original;
-  return { name, start, starters: [original, start].map(checksum) };
-}
-
-/**
- * Returns the texts from which an exercise that continues another can start: the work there, and else its passing answer.
- * @param {string | undefined} lesson
- */
-function startingTexts(lesson) {
-  const work = lesson && firstWork([{ lesson }]);
-  return work ? [work.text, lastPassed(work.name)?.text].filter(text => text !== undefined) : [];
-}
 
 export class Workbench {
   /** @type {import("@codemirror/view").EditorView | undefined} */
@@ -205,60 +173,12 @@ export class Workbench {
     dialog(html("p", { class: "faint" }, this.#say("loading")));
     const signal = this.#player.untilDialogCloses();
     try {
-      const source = this.#edited?.source ?? (await this.#fetchSource(signal));
-      const text = (this.#edited?.work ?? this.#openWork(source)).shown;
+      const source = this.#edited?.source ?? (await fetchSource(this.#player, signal));
+      const text = (this.#edited?.work ?? openWork(this.#player, source)).shown;
       dialog(...solutionView(await simulator.ask({ ask: "solution", link: source.gradedLink, text }, { signal }), this.#say));
     } catch (error) {
       if (!signal.aborted) dialog(errorView(error));
     }
-  }
-
-  /**
-   * Asks for the code to edit.
-   * @param {AbortSignal} signal
-   * @returns {Promise<EditorSource>}
-   */
-  async #fetchSource(signal) {
-    const { simulator, finale } = this.#player;
-    /** @type {(link: string, text?: string) => Promise<Omit<EditorSource, "lock" | "gradedLink">>} */
-    const ask = (link, text) => simulator.ask({ ask: "editor", link, text }, { signal });
-    const addressed = this.#player.link();
-    let source = await ask(addressed);
-    if (finale) {
-      // The editor changes the work of an exercise, which grades it. Reset shows the lock that the finale plays without that work.
-      const { link, text, earlier } = finale.edited;
-      const exercise = await ask(link);
-      const lock = lockOf(exercise);
-      lock.start = earlier ?? source.original;
-      if (lock.start !== text) lock.starters.push(checksum(lock.start));
-      const { base, original, edited } = source;
-      return { ...exercise, base, original, edited, earlier, note: undefined, lock, gradedLink: link };
-    }
-    for (const text of startingTexts(source.continues)) {
-      source = await ask(addressed, text);
-      if (source.earlier) break;
-    }
-    return { ...source, lock: lockOf(source), gradedLink: source.base };
-  }
-
-  /** Whether the editor opens with the work even if the address has code. In an exercise, that is usually an earlier Run's. */
-  get #opensWork() {
-    const player = this.#player;
-    return player.isEdited() || (player.isExercise() && isOwnLink(player.link()));
-  }
-
-  /** @param {EditorSource} source */
-  #openWork({ lock, edited }) {
-    const own = workOn(lock) ?? lock.start;
-    const isRunOfWork = isRunOf(this.#player.link(), own); // the simulator may have translated its comments
-    return new Work(lock, this.#opensWork || isRunOfWork ? undefined : edited);
-  }
-
-  /** Returns the text that the editor will show, as far as that is known without the simulator. */
-  #expectedText() {
-    const { source, hasCode } = this.#player.starter() ?? {};
-    if (!source || (hasCode && !this.#opensWork)) return undefined;
-    return new Work(lockOf({ ...source, earlier: startingTexts(source.continues)[0] })).shown;
   }
 
   #closeButton() {
@@ -276,10 +196,10 @@ export class Workbench {
     const { signal } = this.#session;
     const { exercise } = this.#player.starter() ?? {};
     this.board.reset("");
-    this.board.code.replaceChildren(...codePreview(this.#expectedText(), this.#say));
+    this.board.code.replaceChildren(...codePreview(expectedText(this.#player), this.#say));
     if (exercise) this.#guide.append(html("h2", {}, this.#say("guide.task")), ...taskView({ task: exercise.task }, this.#say, () => {}));
     try {
-      this.#openEditor(await this.#fetchSource(signal));
+      this.#openEditor(await fetchSource(this.#player, signal));
     } catch (error) {
       if (signal.aborted) return;
       const retry = button(this.#say("link.retry"), () => this.open("editor"));
@@ -292,7 +212,7 @@ export class Workbench {
   #openEditor(source) {
     const say = this.#say;
     const link = this.#player.link();
-    const work = this.#openWork(source);
+    const work = openWork(this.#player, source);
     this.#edited = { work, source };
     this.#played = isRunOf(link, work.shown) ? work.shown : (source.edited ?? source.original);
     const host = html("div", { id: "editor" });
