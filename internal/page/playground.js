@@ -23,7 +23,7 @@ const wrong = e => make("pre", "bad", e.message);
 //   mode     whether the board is open; see js/workbench.js
 //   isEdited whether the learner has changed the work there, so that the editor shows it instead of the address's code
 //   closed   set once the editor has been closed: "played" if the player runs its code, and otherwise "unplayed"
-//   halted   why the code that was run there has no link
+//   halted   why the code that was run there has no link, until its editor changes or opens again
 //   from     the link and the state of the entry whose verdict has found this run
 
 const remember = (state, fragment) => history.replaceState({ ...history.state, ...state }, "", fragment);
@@ -39,6 +39,13 @@ function pushEntry(fragment, state) {
   remember({}, address() || undefined); // Back returns to this step
   leaveEntry();
   history.pushState(state, "", "#" + fragment);
+}
+
+// movedState is the state of the entry for a move. The editor still shows the same code there, and does not open over the run.
+function movedState(link) {
+  const hasSameLock = lessonUI.lockOf(link) === lessonUI.lockOf(addressedLink());
+  const { isEdited, closed } = hasSameLock && history.state || {};
+  return { mode: "", isEdited, closed };
 }
 
 function navigate(fragment, state) {
@@ -69,7 +76,7 @@ function openEntry() {
 function openFinale() {
   const { text } = finale;
   remember({ halted: undefined }, location.pathname + location.search);
-  return text === undefined ? openEntry() : playLock(own.link, text, link => lessonUI.claimLink(link, text));
+  return text === undefined ? openEntry() : playLock(own.link, text, link => link && lessonUI.claimLink(link, text));
 }
 
 const haltReason = () => history.state.halted.split("\n")[0];
@@ -103,7 +110,7 @@ async function awaitRun(load) {
 // playLock replaces the lock of a link, puts the new link into the address, and opens that run. Code that halts the run has no link.
 const playLock = (base, text, onLink) => awaitRun(async options => {
   const linked = simulator.ask({ ask: "lock", link: base, text }, options).then(({ link, halted }) => {
-    if (link) onLink(link);
+    onLink(link);
     remember(link ? {} : { halted, isEdited: true }, link && "#" + link);
   });
   linking = linked.catch(() => {});
@@ -185,7 +192,7 @@ const menu = new lessonUI.MoveMenu(say, {
   setup: values,
   open(link) {
     if (!link) return run.rest ? finishRun() : go(card);
-    return navigate(link, { mode: "" }); // the mode keeps an exercise's editor from opening over the run
+    return navigate(link, movedState(link));
   },
 });
 idleView = text => menu.idleView(text);
@@ -197,7 +204,7 @@ async function finishRun() {
   const { signal } = navigation;
   try {
     const next = await simulator.ask({ ask: "finish", link: run.link }, { signal, onProgress: events => say("finish.events", { events }) });
-    pushEntry(next.link, { mode: "" });
+    pushEntry(next.link, movedState(next.link));
     show({ text: run.text, ...next });
     describe();
     go(card);
@@ -221,13 +228,16 @@ const bench = new lessonUI.Workbench(say, {
   link: addressedLink,
   isExercise,
   isEdited: () => Boolean(history.state?.isEdited),
-  onEdit: () => history.state?.isEdited || remember({ isEdited: true }), // browsers limit how often a page may write its history
+  onEdit() {
+    const { isEdited, halted } = history.state;
+    if (!isEdited || halted) remember({ isEdited: true, halted: undefined }); // browsers limit how often a page may write its history
+  },
   starter: () => starter && isOfOwnScenario(addressedLink()) ? { exercise: own.exercise, source: starter, hasCode: hasEdit(addressedLink()) } : undefined,
   showRun({ base, text, isRepeated, isEdited, onLink }) {
-    if (isRepeated && !awaited && !history.state.halted) return;
-    if (isRepeated || isExercise()) {
+    if (isRepeated && !awaited) return;
+    if (isRepeated || isExercise() || history.state.halted) {
       leaveEntry();
-      remember({ halted: undefined }, "#" + base);
+      remember({ isEdited, halted: undefined }, "#" + base);
     } else {
       remember({ isEdited: false }); // Back shows the code of the run that is left
       pushEntry(base, { mode: "editor", isEdited });
@@ -247,6 +257,7 @@ $("now").after(bench.board.element);
 // setMode opens or closes the board, and has the history entry remember that.
 function setMode(mode) {
   remember({ mode });
+  if (mode === "editor" && !finale) remember({ halted: undefined }); // the work may have changed since
   if (!mode && bench.editor) remember({ closed: bench.isUnplayed ? "unplayed" : "played" });
   bench.open(mode);
   playback.setPlaying(false);

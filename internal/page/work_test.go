@@ -53,14 +53,14 @@ type setting struct {
 	onDisk bool
 }
 
-var servedDesktop, phoneOnDisk = setting{desktop, false}, setting{phone, true}
+var servedDesktop, phoneOnDisk = setting{desktop, false}, setting{smallPhone, true}
 
 // inSetting runs a test in one setting or, in "make long SUITE=work", in all.
 func inSetting(t *testing.T, usual setting, test func(b *browser, site string)) {
 	t.Parallel()
 	settings := []setting{usual}
 	if *isEverywhere {
-		settings = []setting{servedDesktop, phoneOnDisk, {desktop, true}, {phone, false}}
+		settings = []setting{servedDesktop, phoneOnDisk, {desktop, true}, {smallPhone, false}}
 	}
 	for _, s := range settings {
 		t.Run(fmt.Sprint(s), func(t *testing.T) {
@@ -489,6 +489,58 @@ func TestEditOfTheirLinkSurvivesChangeOfLanguage(t *testing.T) {
 	expect(b, offeredTexts, ":# mine")
 }
 
+func TestMoveKeepsWorkInEditor(t *testing.T) {
+	inSetting(t, servedDesktop, func(b *browser, site string) {
+		b.navigate(site + "queue.html?answered")
+		b.openEditor()
+		wrong := strings.Replace(b.code(), "at == 0", "at <= 1", 1)
+		b.submit(wrong, "failed")
+		b.setCode("# typed\n" + wrong)
+		b.click("#actions button", "Close")
+		b.hit("fn")
+		b.await(`run.moves && !document.body.matches(".deferring-keys")`)
+		b.awaitText(".other-lock", "does not use the code in your editor")
+		b.openEditor()
+		b.awaitCode("# typed\n" + wrong)
+	})
+}
+
+func TestBookmarkOfStartersRunShowsWork(t *testing.T) {
+	inSetting(t, servedDesktop, func(b *browser, site string) {
+		b.navigate(site + "crash-persistent.html?exercise")
+		b.submit("# mine\n"+b.code(), "failed")
+		b.click("#actions button", "Reset")
+		b.runUnedited()
+		bookmark := b.address()
+		b.setCode("# later")
+		b.navigate("about:blank")
+		b.navigate(bookmark)
+		b.awaitCode("# later")
+	})
+}
+
+func TestLinkWithCarriageReturnsGetsVerdict(t *testing.T) {
+	link := linkWith(t, "own-lock", strings.ReplaceAll(theirCode, "\n", "\r\n"))
+	inSetting(t, servedDesktop, func(b *browser, site string) {
+		b.navigate(site + "own-lock.html?exercise#" + link)
+		b.awaitCode(theirCode)
+		b.awaitVerdict("failed")
+	})
+}
+
+func TestRunWithoutStorageIsNotLostSilently(t *testing.T) {
+	t.Parallel()
+	site, b := serveSite(t, nil), startBrowser(t)
+	b.beforeEachPage(`Object.defineProperty(window, "localStorage", {get() { throw new DOMException("forbidden", "SecurityError"); }});
+		addEventListener("beforeunload", event => event.isTrusted && event.stopImmediatePropagation())`)
+	b.navigate(site + "crash-persistent.html?exercise")
+	mine := "# mine\n" + b.code()
+	b.submit(mine, "failed")
+	expect(b, `dispatchEvent(new Event("beforeunload", {cancelable: true}))`, false)
+	b.reload()
+	b.awaitCode(mine)
+}
+
 func TestResetKeepsWorkForLaterVisit(t *testing.T) {
 	right := "# right\n" + solution(t, course.Find("fix.crash-persistent"))
 	inSetting(t, phoneOnDisk, func(b *browser, site string) {
@@ -532,6 +584,13 @@ func TestClosedEditorCanBeReopened(t *testing.T) {
 		b.reload()
 		b.awaitText(".other-lock", "without your edit")
 		b.capture("closed", "#changed")
+		b.openEditor()
+		b.runUnedited()
+		b.click("#actions button", "Reset")
+		b.click("#actions button", "Close")
+		expect(b, countExpr(".other-lock"), 0)
+		b.openEditor()
+		b.restore(busyLock)
 
 		b.navigate("about:blank")
 		b.navigate(site + "crash-persistent.html?exercise")

@@ -25,7 +25,7 @@ work: ## how the browser keeps the learner's code
 	$(MAKE) simulator
 	SEQUENCES=$(SEQUENCES) go test ./internal/page -run '^TestWorkRules$$' -count=1
 	go test ./internal/page -count=1 -timeout 2h -work.everywhere \
-	  -run 'Spinning|ContinueOpens|BackUndoes|BackLeaves|ReloadKeeps|Reset|TestFinale|LinkIsNotOverwritten|Predictions|DrivenRunEnds|SearchSurvives'
+	  -run 'Spinning|ContinueOpens|BackUndoes|BackLeaves|ReloadKeeps|Reset|TestFinale|MoveKeeps|Bookmark|LinkIsNotOverwritten|Predictions|DrivenRunEnds|SearchSurvives'
 
 # differential checks generated recipes with both of the checker's engines and compares the verdicts.
 #   make long SUITE=differential RECIPES=200

@@ -1,6 +1,5 @@
 // Finds the learner's answer to an exercise from another page: the finale, the ending, or an exercise that continues it.
 
-import { storedVersions } from "./versions.js";
 import { workOn } from "./work.js";
 import { storedNames, upgradeStorage } from "./work-upgrade.js";
 
@@ -30,7 +29,7 @@ export function firstWork(exercises) {
 }
 
 /**
- * Reports whether an exercise has work, or had some before a Reset.
+ * Reports whether the learner has edited an exercise, even if no work is left there.
  * @param {{lesson: string}} exercise
  */
-export const isBegun = ({ lesson }) => storedVersions(nameOf(lesson)).some(({ text }) => text !== "");
+export const isBegun = ({ lesson }) => nameOf(lesson) !== "";

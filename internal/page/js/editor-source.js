@@ -63,7 +63,7 @@ export async function fetchSource(player, signal) {
     const { link, text, earlier } = player.finale.edited;
     const exercise = await ask(link);
     const lock = lockOf(exercise);
-    lock.start = earlier ?? source.original;
+    lock.start = earlier ?? (await ask(player.finale.link)).original; // the address may have another lock
     if (lock.start !== text) lock.starters.push(checksum(lock.start));
     const { base, original, edited } = source;
     return { ...exercise, base, original, edited, earlier, note: undefined, lock, gradedLink: link };

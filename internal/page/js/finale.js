@@ -17,7 +17,7 @@ import { finaleGradeView } from "./parts.js";
  * Returns the fields of a link that determine its lock.
  * @param {string} link
  */
-const lockOf = link => link.split(",").filter(field => /^(lock|files)=/.test(field)).join();
+export const lockOf = link => link.split(",").filter(field => /^(lock|files)=/.test(field)).join();
 
 /** @param {Exercise} exercise */
 const linkOf = ({ lesson, edition }) => `lesson=${lesson},edition=${edition}`;
@@ -30,7 +30,6 @@ export class Finale {
   #grading;
 
   #exercises;
-  #link;
   #say;
 
   /**
@@ -40,7 +39,7 @@ export class Finale {
    */
   constructor(exercises, link, say) {
     this.#exercises = exercises;
-    this.#link = link;
+    this.link = link;
     this.#say = say;
   }
 
@@ -54,8 +53,8 @@ export class Finale {
   }
 
   /**
-   * Returns the exercise whose work the finale's editor changes, that work, and the work that remains if it is reset. A Reset
-   * does not change the exercise, so the editor can still restore what it has replaced.
+   * Returns the exercise whose work the finale's editor changes, that work, and the work that remains if it is reset. Losing its
+   * work does not change the exercise, so the editor can still restore that.
    * @returns {{link: string, text?: string, earlier?: string}}
    */
   get edited() {
@@ -72,7 +71,7 @@ export class Finale {
     const { text } = this;
     const { halted, isEdited } = history.state ?? {};
     if (halted) return true; // the address does not say which code has halted
-    const isBundled = lockOf(link) === lockOf(this.#link);
+    const isBundled = lockOf(link) === lockOf(this.link);
     const isOwn = isBundled || isEdited || isOwnLink(link);
     if (!isOwn) return false; // another person's lock, or a counterexample
     return text === undefined ? !isBundled : !isRunOf(link, text);
@@ -94,7 +93,7 @@ export class Finale {
   lockView(link) {
     const work = this.#workIn(link);
     if (work) return html("span", {}, this.#say("finale.own", { exercise: work.exercise.title }));
-    if (lockOf(link) !== lockOf(this.#link)) return html("span", {}, this.#say("finale.other"));
+    if (lockOf(link) !== lockOf(this.link)) return html("span", {}, this.#say("finale.other"));
     return html("span", {}, this.#say("finale.bundled", { exercise: this.#exercises[0].title }));
   }
 

@@ -3,7 +3,7 @@
 export * from "./lesson.js";
 export { latestMoves, scriptedLink } from "./changes.js";
 export { taskView } from "./exercise.js";
-export { Finale } from "./finale.js";
+export { Finale, lockOf } from "./finale.js";
 export { MoveMenu } from "./menu.js";
 export { isCanceled, Simulator } from "./simulator.js";
 export { verdictSign } from "./verdict.js";

@@ -1,6 +1,7 @@
 // Tests the rules of docs/sharing.md for the learner's code, without a browser. TestWorkRules in Go runs this file.
 
 import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
 import { beforeEach, test } from "node:test";
 
 import { firstWork, isBegun } from "./answers.js";
@@ -252,14 +253,16 @@ test("a full storage keeps what it has, and the page keeps the rest", () => {
   assert.deepEqual([workOn(lock), ...listed()], ["ab", "stored"]);
 });
 
-test("a Reset leaves an exercise begun, but without work", () => {
+test("a Reset or a cleared editor leaves an exercise begun, but without work", () => {
+  const exercise = { lesson: "own-lock" };
   const work = new Work(lock);
-  work.replace(lock.start);
-  assert.ok(!isBegun({ lesson: "own-lock" }));
-  work.edit("mine");
-  work.replace(lock.start);
-  assert.ok(isBegun({ lesson: "own-lock" }));
-  assert.equal(firstWork([{ lesson: "own-lock" }]), undefined);
+  assert.ok(!isBegun(exercise));
+  for (const clear of [() => work.edit(""), () => work.replace(lock.start)]) {
+    work.edit("mine");
+    clear();
+    assert.ok(isBegun(exercise));
+    assert.equal(firstWork([exercise]), undefined);
+  }
 });
 
 const answer = (text, result) => JSON.stringify({ text, grade: { result } });
@@ -320,6 +323,22 @@ test("the texts of earlier releases are not limited", () => {
   upgradeStorage();
   new Work(lock).replace(lock.start);
   assert.deepEqual(new Set(listed()), new Set(drafts));
+});
+
+test("each text that the site of aaca2bbf7 has stored in Chromium is the work or in the list", () => {
+  const { storage } = JSON.parse(readFileSync(new URL("../../repotest/stored/testdata/aaca2bbf7/browser/work.json", import.meta.url)));
+  const texts = [];
+  for (const [key, value] of Object.entries(storage)) {
+    localStorage.set(key, value);
+    const [, kind, lockName] = /^lockstep\.(version|replaced|graded|passed)\.([^,]+\.star)/.exec(key) ?? [];
+    if (kind) texts.push({ lockName, ...(["graded", "passed"].includes(kind) ? JSON.parse(value) : { text: value }) });
+  }
+  upgradeStorage();
+  assert.equal(texts.length, 11);
+  for (const { lockName, text, grade } of texts) {
+    assert.ok([workOn({ name: lockName, starters: [] }), ...listed(lockName)].includes(text), text);
+    if (grade) assert.deepEqual(gradeOf(lockName, text), grade);
+  }
 });
 
 test("a conversion that cannot be stored removes nothing", () => {

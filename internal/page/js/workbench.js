@@ -31,7 +31,7 @@ import { workOn } from "./work.js";
  * @property {string} text
  * @property {boolean} isRepeated whether the current history entry is already that of the text
  * @property {boolean} isEdited whether the editor already has another text
- * @property {(link: string) => void} onLink receives the link of the new run
+ * @property {(link: string | undefined) => void} onLink receives the link of the new run, or undefined if the code halts it
  */
 
 /**
@@ -83,7 +83,7 @@ export class Workbench {
   /** The code of the current history entry's run, while the editor is open. */
   #played = "";
 
-  /** Whether the latest edit is neither stored nor part of a run's link. */
+  /** Whether the latest edit could not be stored, and has no history entry either. */
   #isAtRisk = false;
 
   /** Cancels every request of the board when it closes, or opens for another history entry. */
@@ -364,9 +364,9 @@ export class Workbench {
     const { editor } = this;
     if (!editor || !this.#edited) return;
     const { work, source } = this.#edited;
-    const text = work.shown;
+    const { shown: text, isView } = work;
     const isEarlierAnswer = text === source.earlier; // the only starter that the learner has written
-    const isOwn = !work.isView && (isEarlierAnswer || !work.isStarter(text));
+    const isOwn = !isView && (isEarlierAnswer || !work.isStarter(text));
     if (isOwn) saveRun(work.name, text);
     this.#updateRestore();
     const signal = this.#nextCheck();
@@ -384,13 +384,14 @@ export class Workbench {
     if (invalid) return;
     if (isOwn) saveGrade(work.name, text, {}); // until the check has ended, the grade is empty
     const request = verdictRequest(source.gradedLink, text);
-    const onLink = (/** @type {string} */ link) => {
-      this.#requests.set(link, request);
-      if (isOwn) claimLink(link, text);
+    const onLink = (/** @type {string | undefined} */ link) => {
+      if (link) this.#requests.set(link, request);
+      if (link && !isView) claimLink(link, text);
+      if (!link) this.#played = source.base.includes(",files=") ? (source.edited ?? "") : source.original; // the player stays at the base
     };
     const isEdited = text !== work.shown;
     this.#player.showRun({ base: source.base, text, isRepeated: text === this.#played, isEdited, onLink });
-    this.#isAtRisk &&= isEdited;
+    if (!isEdited && !this.#player.isExercise()) this.#isAtRisk = false; // the run has a history entry of its own
     this.#played = text;
     this.#judge(source.gradedLink, text, true);
   }

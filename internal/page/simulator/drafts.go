@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"lockstep/internal/course"
+	"lockstep/internal/course/exercise"
 	"lockstep/internal/page/pagedata"
 	"lockstep/internal/recipe"
 	"lockstep/scenarios"
@@ -17,6 +18,9 @@ var releasedChecksums string
 // for it. The name does not depend on the text of a bundled recipe, so rewording one loses no draft.
 func draftNames(p *scenarios.Plan) (name string, former []string) {
 	prefix, main := p.Scenario.Name()+".", p.Recipe.Sources[0]
+	if p.OtherLock() != "" {
+		return prefix + "own.lock-" + exercise.FileStem(p), []string{}
+	}
 	former = []string{prefix + pagedata.Checksum(p.Recipe.Inlined())}
 	if bundled, _ := recipe.Library(main.File); !course.IsLesson(p.Scenario) && main.Text != bundled {
 		// Different users' files can have the same name.

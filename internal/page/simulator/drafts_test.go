@@ -67,3 +67,20 @@ func TestReleasedDraftOfMatrixCell(t *testing.T) {
 		t.Errorf("got %s, formerly %q", name, former)
 	}
 }
+
+// The scenario's own lock must not get the work or the grades of one that replaces it.
+func TestOtherLockHasItsOwnDraft(t *testing.T) {
+	const link, name = "lesson=crash-persistent,lock=herd", "crash-persistent.own.lock-herd"
+	s := new(Simulator)
+	chosen := send(t, s, Request{Ask: "editor", Link: link})
+	if chosen.Name != name || !strings.Contains(chosen.Original, "EPHEMERAL") || chosen.Edited != nil {
+		t.Fatalf("the editor opens %s with this code:\n%s", chosen.Name, chosen.Original)
+	}
+	code := "# mine\n" + chosen.Original
+	edited := send(t, s, Request{Ask: "lock", Link: link, Text: code}).Link
+	for _, s := range []*Simulator{s, new(Simulator)} {
+		if got := send(t, s, Request{Ask: "editor", Link: edited}); got.Name != name || got.Edited != code {
+			t.Errorf("the link of an edit opens %s with this code:\n%v", got.Name, got.Edited)
+		}
+	}
+}

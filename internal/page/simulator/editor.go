@@ -5,12 +5,14 @@ import (
 	"context"
 	"errors"
 	"regexp"
+	"strings"
 
 	"lockstep/internal/check"
 	"lockstep/internal/course/exercise"
 	"lockstep/internal/course/locklimits"
 	"lockstep/internal/i18n"
 	"lockstep/internal/page/pagedata"
+	"lockstep/internal/recipe"
 	"lockstep/scenarios"
 )
 
@@ -39,7 +41,31 @@ func (s *Simulator) newEditor(ctx context.Context, link string) (e editor, err e
 	if err != nil {
 		return e, err
 	}
-	return editor{run: r, code: r.Plan.Recipe.Sources[0].Text, isEdited: r.Edited(), hasMoves: len(r.Moves) > 0, base: link}, nil
+	isEdited := r.Edited() || r.hasOtherLockInLink()
+	return editor{run: r, code: r.Plan.Recipe.Sources[0].Text, isEdited: isEdited, hasMoves: len(r.Moves) > 0, base: link}, nil
+}
+
+// hasOtherLockInLink reports whether the run's link carries the code of a lock that replaces the scenario's.
+func (r *run) hasOtherLockInLink() bool {
+	return r.Plan.OtherLock() != "" && recipe.IsScript(r.Plan.Lock)
+}
+
+// unedited returns the run whose lock the editor starts from. Another lock than the scenario's has work of its own.
+func (r *run) unedited() *scenarios.Recording {
+	if r.Plan.OtherLock() == "" {
+		return r.Origin()
+	}
+	rec := r.Recording
+	for rec.Parent != nil && rec.Parent.Plan.OtherLock() == r.Plan.OtherLock() {
+		rec = rec.Parent
+	}
+	return rec
+}
+
+// editorText returns code as the editor shows it: translated, and with one kind of line break.
+func editorText(code string) string {
+	text, _ := i18n.TranslateRecipe(strings.NewReplacer("\r\n", "\n", "\r", "\n").Replace(code))
+	return text
 }
 
 // dispatchEditor handles a request about the text of the editor.
@@ -101,7 +127,7 @@ type editorResponse struct {
 	Base string `json:"base"` // the link over whose run the code is typed; see [editor]
 
 	Original string  `json:"original"`         // the scenario's own code
-	Edited   *string `json:"edited,omitempty"` // the code in the link, exactly as it was typed
+	Edited   *string `json:"edited,omitempty"` // the code in the link
 
 	Continues string `json:"continues,omitempty"` // the lesson whose answer the request should carry
 	Earlier   string `json:"earlier,omitempty"`   // that answer, if the exercise starts from it
@@ -145,18 +171,17 @@ func (r *run) guide(grade *check.LockVerdict) guide {
 
 // source answers an "editor" request. earlier is the learner's answer to the lesson that the exercise continues, or "".
 func (e editor) source(earlier string) (resp editorResponse) {
-	origin := e.Origin()
+	origin := e.unedited()
 	resp = editorResponse{Base: e.base, guide: e.guide(nil), Continues: origin.Plan.Exercise.Continues}
 	resp.Name, resp.Former = draftNames(origin.Plan)
-	resp.Original, _ = i18n.TranslateRecipe(origin.Plan.Starter())
+	resp.Original = editorText(origin.Plan.Starter())
 	start, note := exercise.Start(origin, earlier)
 	resp.Note = note
 	if start == earlier {
 		resp.Earlier = earlier
 	}
 	if e.isEdited {
-		code, _ := i18n.TranslateRecipe(e.code)
-		resp.Edited = &code
+		resp.Edited = new(editorText(e.code))
 	}
 	if resp.Exercise != nil {
 		resp.OpensAt = exercise.Openings(origin.Plan)
