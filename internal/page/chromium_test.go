@@ -14,6 +14,7 @@ import (
 	"strings"
 	"sync/atomic"
 	"testing"
+	"time"
 
 	"github.com/chromedp/cdproto/cdp"
 	"github.com/chromedp/cdproto/network"
@@ -181,6 +182,8 @@ func (c chromium) openTab(t *testing.T) *browser {
 		}
 		c.recycle(t)
 	})
+	hang := time.AfterFunc(waitTimeout, closeTab) // a tab that does not start then fails its test
+	defer hang.Stop()
 	b := newBrowser(t, tab)
 	if _, err := chromedp.Call(tab, network.Disable, cdp.Empty{}); err != nil { // it would keep a copy of every response
 		t.Fatal(err)

@@ -79,6 +79,10 @@ func TestDoubleTapPassesNothing(t *testing.T) {
 			expect(b, `$("back").scrollIntoView(), true`, true)
 			b.tapAgain(w, run(b, chromedp.Evaluate[[2]float64](inViewExpr("#back"))), time.Now().Add(-time.Second))
 			expect(b, fmt.Sprintf(`place < %d`, question), true)
+
+			// Chromium's renderer can crash if the tab closes right after that tap, and the next test would share it.
+			b.awaitLayout()
+			b.navigate("about:blank")
 		})
 	}
 }

@@ -573,7 +573,7 @@ func TestClosedEditorCanBeReopened(t *testing.T) {
 		start := b.code()
 		b.click("#actions button", "Close")
 		expect(b, countExpr(".other-lock"), 0)
-		b.tap("#changed button:last-child")
+		b.tapText("#changed button:last-child", "")
 		b.awaitCode(start)
 
 		b.edit(start, busyLock)
