@@ -11,7 +11,7 @@ import { storedVersions, timeAfter } from "./versions.js";
 /** The number of run texts that the list keeps, and also of replaced ones. */
 const limit = 30;
 
-export const runPrefix = "lockstep.run.";
+const runPrefix = "lockstep.run.";
 
 /** @type {(name: string, text: string) => string} */
 export const runKey = (name, text) => `${runPrefix}${name},${checksum(text)}`;
