@@ -142,24 +142,38 @@ func TestLostCloseIsNoExpiry(t *testing.T) {
 	f.wantState(trace.SessionEnded, false)
 }
 
-// The observer may still be reconnecting when another client's reply shows that the znode is gone.
+// Another client's reply may show that the znode is gone before the observer sees it. No fault is needed for that: on a
+// busy machine, the observer's server can lag by a second.
 func TestExpiryPrecedesReplyThatRevealsIt(t *testing.T) {
-	f := newTap(t)
-	f.createZnode()
-	f.outlastTimeout()
-	other := connectTap(t, f.w, f.w.clientNodes[1])
-	other.write(wire.AppendConnectRequest(nil, &wire.ConnectRequest{Timeout: 3000}))
-	other.receive()
-	other.send(wire.AppendConnectReply(nil, &wire.ConnectReply{Timeout: 3000, Session: sessionID + 1}))
-	other.read()
-	f.Lock()
-	f.w.serverFaulted = true
-	f.Unlock()
-	other.request(&wire.GetChildrenRequest{Path: "/top/lock"})
-	other.reply(6, zk.OK, &wire.ChildrenReply{})
-	other.read()
-	if dump := f.dump(); !strings.Contains(dump, "15 expired zk c1 (inferred) because of 6\n16 send zk c2 reply get_children") {
-		t.Errorf("the trace is\n%s", dump)
+	const path = "/top" + ownedZnode
+	for _, c := range []struct {
+		name    string
+		request zk.Request
+		err     zk.Error
+		reply   zk.Reply
+	}{
+		{"get_children", &wire.GetChildrenRequest{Path: "/top/lock"}, zk.OK, &wire.ChildrenReply{}},
+		{"exists", &wire.ExistsRequest{Path: path}, zk.ErrNoNode, nil},
+		{"get", &wire.GetDataRequest{Path: path}, zk.ErrNoNode, nil},
+		{"delete", &zk.DeleteRequest{Path: path, Version: zk.AnyVersion}, zk.ErrNoNode, nil},
+		{"create", zk.NewCreate(path, nil, zk.Ephemeral, nil, 0), zk.OK, &zk.CreateReply{Path: path}},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			f := newTap(t)
+			f.createZnode()
+			f.outlastTimeout()
+			other := connectTap(t, f.w, f.w.clientNodes[1])
+			other.write(wire.AppendConnectRequest(nil, &wire.ConnectRequest{Timeout: 3000}))
+			other.receive()
+			other.send(wire.AppendConnectReply(nil, &wire.ConnectReply{Timeout: 3000, Session: sessionID + 1}))
+			other.read()
+			other.request(c.request)
+			other.reply(7, c.err, c.reply)
+			other.read()
+			if dump := f.dump(); !strings.Contains(dump, "15 expired zk c1 (inferred) because of 6\n16 send zk c2 reply "+c.name) {
+				t.Errorf("the trace is\n%s", dump)
+			}
+		})
 	}
 }
 

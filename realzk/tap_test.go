@@ -386,7 +386,7 @@ func TestZnodeMissingFromListing(t *testing.T) {
 	if !exists() {
 		t.Error("a listing that predates the create deleted the znode")
 	}
-	f.request(&zk.DeleteRequest{Path: "/top/lock/a", Version: -1})
+	f.request(&zk.DeleteRequest{Path: "/top/lock/a", Version: 3})
 	compare(6)
 	if !exists() {
 		t.Error("the znode was deleted before the reply to the pending delete")
@@ -394,7 +394,7 @@ func TestZnodeMissingFromListing(t *testing.T) {
 	f.Lock()
 	stale := f.w.observer.dirs["/lock"].requested
 	f.Unlock()
-	f.reply(6, zk.ErrNoNode, nil)
+	f.reply(5, zk.ErrBadVersion, nil)
 	f.read()
 	f.Lock()
 	if again := f.w.observer.dirs["/lock"].requested; again != stale+1 {

@@ -303,9 +303,13 @@ func (t *Tree) Compare(dir string, names []string, pzxid, zxid int64, missing fu
 	if z == nil || !z.exists {
 		return
 	}
-	for _, name := range slices.Sorted(maps.Keys(z.children)) {
+	unlisted := maps.Clone(z.children)
+	for _, name := range names {
+		delete(unlisted, name)
+	}
+	for _, name := range slices.Sorted(maps.Keys(unlisted)) {
 		path := zk.Join(dir, name)
-		if t.ExistedAt(path, zxid) && !slices.Contains(names, name) { // an earlier callback may have deleted this child
+		if t.ExistedAt(path, zxid) { // an earlier callback may have deleted this child
 			missing(path)
 		}
 	}
