@@ -4,7 +4,9 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"io"
 	"sync"
+	"syscall"
 	"time"
 
 	"lockstep/internal/zookeeper/wire"
@@ -30,12 +32,36 @@ type realSession struct {
 	events []zk.Event
 }
 
-// dial opens or resumes a session on the first server that answers, starting with a different one on each call. It asks for
-// a timeout that is usually more than the servers allow, and so gets their longest.
+// redialDelay is the pause between two rounds of attempts to connect.
+const redialDelay = 100 * time.Millisecond
+
+// dial opens or resumes a session. It asks for a timeout that is usually more than the servers allow, and so gets their
+// longest. It waits out an election, which a busy machine can cause without any fault.
 func (p *manualProxy) dial(ctx context.Context, d *zkclient.Dialer, req wire.ConnectRequest, onEvent func(zk.Event)) (*zkclient.Session, error) {
 	ctx, cancel := context.WithTimeout(ctx, serverPatience)
 	defer cancel()
 	req.Timeout = int32(manualTimeout.Milliseconds())
+	for {
+		conn, err := p.dialEach(ctx, d, req, onEvent)
+		if !mayBeElecting(err) {
+			return conn, err
+		}
+		select {
+		case <-ctx.Done():
+			return nil, err
+		case <-time.After(redialDelay):
+		}
+	}
+}
+
+// mayBeElecting reports whether a server has hung up on a connect request, as it does while it has no leader.
+func mayBeElecting(err error) bool {
+	hasHungUp := errors.Is(err, io.EOF) || errors.Is(err, syscall.ECONNRESET)
+	return hasHungUp && !errors.Is(err, zkclient.ErrUnknownSession)
+}
+
+// dialEach sends a connect request to each server until one answers, starting with a different one on each call.
+func (p *manualProxy) dialEach(ctx context.Context, d *zkclient.Dialer, req wire.ConnectRequest, onEvent func(zk.Event)) (*zkclient.Session, error) {
 	var errs error
 	for range p.servers {
 		addr := p.servers[p.nextServer%len(p.servers)]

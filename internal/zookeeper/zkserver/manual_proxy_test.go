@@ -3,8 +3,10 @@ package zkserver
 import (
 	"context"
 	"errors"
+	"math"
 	"net"
 	"strings"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -255,6 +257,48 @@ func TestManualProxyCleansUpAfterFailure(t *testing.T) {
 	}
 }
 
+// An electingListener hangs up on some connections, as a server without a leader does.
+type electingListener struct {
+	net.Listener
+	hangups atomic.Int32 // the number of connections still to be closed
+}
+
+func (l *electingListener) Accept() (net.Conn, error) {
+	for {
+		conn, err := l.Listener.Accept()
+		if err != nil || l.hangups.Add(-1) < 0 {
+			return conn, err
+		}
+		conn.Close()
+	}
+}
+
+func TestManualProxyWaitsOutAnElection(t *testing.T) {
+	inner, err := net.Listen("tcp", "127.0.0.1:0")
+	if err != nil {
+		t.Fatal(err)
+	}
+	l := &electingListener{Listener: inner}
+	s := New(zkcore.Options{}, func(string) {})
+	t.Cleanup(s.Close)
+	s.Serve(l)
+
+	l.hangups.Store(2)
+	m := newManualProxy(t.Context(), t, l.Addr().String())
+	l.hangups.Store(2)
+	if err := m.Close(); err != nil {
+		t.Error(err)
+	}
+	wantNothingLeft(t, s)
+
+	l.hangups.Store(math.MaxInt32)
+	ctx, cancel := context.WithTimeout(t.Context(), 2*redialDelay)
+	defer cancel()
+	if _, err := NewManualProxy(ctx, []string{l.Addr().String()}, "/", "start"); err == nil {
+		t.Error("NewManualProxy succeeded during an election that does not end")
+	}
+}
+
 func TestManualProxyNeedsParent(t *testing.T) {
 	s, addr := serveInMemory(t, zkcore.Options{})
 	if _, err := NewManualProxy(t.Context(), []string{addr}, "/missing", "start"); !errors.Is(err, zk.ErrNoNode) {
@@ -266,7 +310,7 @@ func TestManualProxyNeedsParent(t *testing.T) {
 func TestManualProxyReportsFailedCleanup(t *testing.T) {
 	s, addr := serveInMemory(t, zkcore.Options{})
 	m := newManualProxy(t.Context(), t, addr)
-	s.Inject(fault.Crash, allSessions, 0)
+	s.Close()
 	if err := m.Close(); err == nil || !strings.Contains(err.Error(), "/lockstep-") {
 		t.Errorf("got the error %v, want one that names the temporary znode", err)
 	}
