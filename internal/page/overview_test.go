@@ -57,12 +57,15 @@ func TestOverviewSummaryOpensAtItsColumnNames(t *testing.T) {
 	t.Parallel()
 	b := startBrowser(t)
 	b.open(uitest.Record(t, "failover"))
+	// Unless the page prevents it, the browser then scrolls to the end by itself, some frames later.
+	expect(b, `addEventListener("keydown", event => { window.browserScrolls = !event.defaultPrevented; }), true`, true)
 	for _, w := range []window{shortPhone, smallPhone, phoneSideways} {
 		b.resize(w)
 		b.hit(kb.Home)
 		b.awaitLayout()
 		b.hit(kb.End)
 		b.awaitText("#all output", "9 / 9")
+		expect(b, `browserScrolls`, false)
 		if top := run(b, chromedp.Evaluate[float64](`document.querySelector("#all tr").getBoundingClientRect().top`)); top < 0 {
 			t.Errorf("at %v, the column names start %.0f px above the screen", w, -top)
 		}

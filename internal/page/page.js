@@ -599,7 +599,9 @@ function closeInnermost() {
 const keyActions = {
   next, proceed: next, previous: back, up: undefined, choose: undefined, back: closeInnermost, code: recipe, help: () => about(), leave: lessonUI.leavePage,
   hint: () => $("why").querySelector(".hint:not([hidden])")?.click(),
-  first: () => go(0), last: () => go(card), "next-key-event": () => landmark(1), "previous-key-event": () => landmark(-1),
+  first: () => overview ? overview.go(0) : go(0),
+  last: () => overview ? overview.go(overview.screens.length) : go(card),
+  "next-key-event": () => landmark(1), "previous-key-event": () => landmark(-1),
   "next-message": () => stepMessage(1), "previous-message": () => stepMessage(-1),
   view: switchView, play: () => playback.toggle(), limits, copy,
 };

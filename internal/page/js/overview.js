@@ -202,9 +202,7 @@ export class OverviewPlayer {
    * @param {string} key
    */
   takes(action, key) {
-    if (action === "first") this.go(0);
-    if (action === "last") this.go(this.screens.length);
     if (action === "choose") this.pressDigit(key);
-    return !["next", "proceed", "previous", "help", "leave", "copy"].includes(action);
+    return !["next", "proceed", "previous", "first", "last", "help", "leave", "copy"].includes(action);
   }
 }
