@@ -31,7 +31,7 @@ import { renameWork, upgradeStorage } from "./work-upgrade.js";
  * @param {Source} source
  * @returns {Lock}
  */
-function lockOf({ name, former, original, earlier }) {
+function openLock({ name, former, original, earlier }) {
   upgradeStorage();
   renameWork(former, name);
   const start = earlier ?? original;
@@ -62,7 +62,7 @@ export async function fetchSource(player, signal) {
     // The editor changes the work of an exercise, which grades it. Reset shows the lock that the finale plays without that work.
     const { link, text, earlier } = player.finale.edited;
     const exercise = await ask(link);
-    const lock = lockOf(exercise);
+    const lock = openLock(exercise);
     lock.start = earlier ?? (await ask(player.finale.link)).original; // the address may have another lock
     if (lock.start !== text) lock.starters.push(checksum(lock.start));
     const { base, original, edited } = source;
@@ -72,7 +72,7 @@ export async function fetchSource(player, signal) {
     source = await ask(addressed, text);
     if (source.earlier) break;
   }
-  return { ...source, lock: lockOf(source), gradedLink: source.base };
+  return { ...source, lock: openLock(source), gradedLink: source.base };
 }
 
 /**
@@ -97,5 +97,5 @@ export function openWork(player, { lock, edited }) {
 export function expectedText(player) {
   const { source, hasCode } = player.starter() ?? {};
   if (!source || (hasCode && !opensWork(player))) return undefined;
-  return new Work(lockOf({ ...source, earlier: startingTexts(source.continues)[0] })).shown;
+  return new Work(openLock({ ...source, earlier: startingTexts(source.continues)[0] })).shown;
 }

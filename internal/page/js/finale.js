@@ -5,19 +5,13 @@ import { firstWork, isBegun } from "./answers.js";
 import { html } from "./dom.js";
 import { summarize } from "./grade.js";
 import { saveGrade } from "./kept.js";
-import { isOwnLink, isRunOf } from "./own-links.js";
+import { isOwnLink, isRunOf, lockOf } from "./own-links.js";
 import { finaleGradeView } from "./parts.js";
 
 /**
  * pagedata.FinaleExercise in Go, with the address of its editor.
  * @typedef {{lesson: string, title: string, edition: number, starter: string, address: string}} Exercise
  */
-
-/**
- * Returns the fields of a link that determine its lock.
- * @param {string} link
- */
-export const lockOf = link => link.split(",").filter(field => /^(lock|files)=/.test(field)).join();
 
 /** @param {Exercise} exercise */
 const linkOf = ({ lesson, edition }) => `lesson=${lesson},edition=${edition}`;

@@ -3,9 +3,9 @@
 export * from "./lesson.js";
 export { latestMoves, scriptedLink } from "./changes.js";
 export { taskView } from "./exercise.js";
-export { Finale, lockOf } from "./finale.js";
+export { Finale } from "./finale.js";
 export { MoveMenu } from "./menu.js";
 export { isCanceled, Simulator } from "./simulator.js";
 export { verdictSign } from "./verdict.js";
-export { claimLink } from "./own-links.js";
+export { claimLink, lockOf } from "./own-links.js";
 export { Workbench } from "./workbench.js";
