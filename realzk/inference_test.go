@@ -3,6 +3,7 @@ package realzk
 import (
 	"strings"
 	"testing"
+	"time"
 
 	"lockstep/internal/analysis/story"
 	"lockstep/internal/zookeeper/wire"
@@ -10,13 +11,19 @@ import (
 	"lockstep/zk"
 )
 
+// openOther returns a connection of c2 with a new session.
+func (f *tapFixture) openOther(session int64) *tapFixture {
+	other := connectTap(f.t, f.w, f.w.clientNodes[1])
+	other.write(wire.AppendConnectRequest(nil, &wire.ConnectRequest{Timeout: 3000}))
+	other.receive()
+	other.send(wire.AppendConnectReply(nil, &wire.ConnectReply{Timeout: 3000, Session: session}))
+	other.read()
+	return other
+}
+
 // connectWatcher returns a connection of c2, which watches ownedZnode and the children of its parent.
 func (f *tapFixture) connectWatcher() *tapFixture {
-	w := connectTap(f.t, f.w, f.w.clientNodes[1])
-	w.write(wire.AppendConnectRequest(nil, &wire.ConnectRequest{Timeout: 3000}))
-	w.receive()
-	w.send(wire.AppendConnectReply(nil, &wire.ConnectReply{Timeout: 3000, Session: sessionID + 1}))
-	w.read()
+	w := f.openOther(sessionID + 1)
 	w.request(&wire.ExistsRequest{Path: "/top" + ownedZnode, Watch: true})
 	w.reply(5, zk.OK, &zk.StatReply{})
 	w.read()
@@ -63,6 +70,29 @@ func TestNotificationOvertakesReply(t *testing.T) {
 			watcher.send(c.event)
 			watcher.read()
 			f.wantState(trace.SessionOpen, c.remains)
+		})
+	}
+}
+
+// A delete request can wait at a server that lags, while another server notifies a client of an expiry.
+func TestChildrenChangedMayReportAnExpiry(t *testing.T) {
+	for name, change := range map[string]func(*session){
+		"silent":        func(s *session) { s.lastActive = time.Now().Add(-2 * s.timeout) },
+		"forced expiry": func(s *session) { s.forcedExpiry = true },
+		"expired":       func(s *session) { s.expire(0) },
+	} {
+		t.Run(name, func(t *testing.T) {
+			f := newTap(t)
+			f.createZnode()
+			earlier := f.openOther(sessionID + 2)
+			f.Lock()
+			change(earlier.conn.session)
+			f.Unlock()
+			watcher := f.connectWatcher()
+			f.request(&zk.DeleteRequest{Path: "/top" + ownedZnode, Version: zk.AnyVersion})
+			watcher.send(eventFrame(zk.EventChildrenChanged, "/top/lock"))
+			watcher.read()
+			f.wantState(trace.SessionOpen, true)
 		})
 	}
 }

@@ -20,14 +20,15 @@ func (t *Tree) ApplyDeleted(path string, watchZxid int64, pending iter.Seq[Reque
 	}
 	cause, found := t.FindPendingWrite(zk.EventDeleted, path, pending)
 	if found {
-		t.deleteBeforeReply(path, cause)
+		t.DeleteBeforeReply(path, cause)
 	}
 	return found
 }
 
-// ApplyChildrenChanged records the deletion that a NodeChildrenChanged event reports. The event names no child, so it counts
-// only if its cause is an unconditional delete request, and no other pending request changes the children of dir.
-func (t *Tree) ApplyChildrenChanged(dir string, cause int, pending iter.Seq[Request]) {
+// RequestedDeletion returns the znode whose deletion a NodeChildrenChanged event reports, provided that only requests change
+// the tree. The event names no child, so it counts only if its cause is an unconditional delete request, and no other pending
+// request changes the children of dir.
+func (t *Tree) RequestedDeletion(dir string, cause int, pending iter.Seq[Request]) (path string, found bool) {
 	var writes []Request
 	for req := range pending {
 		if t.causes(req.By, req.Req, zk.EventChildrenChanged, dir) {
@@ -35,20 +36,19 @@ func (t *Tree) ApplyChildrenChanged(dir string, cause int, pending iter.Seq[Requ
 		}
 	}
 	if len(writes) != 1 || writes[0].At != cause {
-		return
+		return "", false
 	}
 	r, isDelete := writes[0].Req.(*zk.DeleteRequest)
 	if !isDelete || r.Version != zk.AnyVersion || !t.Exists(r.Path) {
-		return
+		return "", false
 	}
 	z := t.nodes[r.Path]
 	isSuccessor := z.deleteEvent == cause // the request has already deleted an earlier znode
-	if len(z.children) == 0 && !isSuccessor {
-		t.deleteBeforeReply(r.Path, cause)
-	}
+	return r.Path, len(z.children) == 0 && !isSuccessor
 }
 
-func (t *Tree) deleteBeforeReply(path string, cause int) {
+// DeleteBeforeReply records that the request that arrived in the trace event cause has deleted an existing znode.
+func (t *Tree) DeleteBeforeReply(path string, cause int) {
 	z := t.nodes[path]
 	t.Delete(path, 0, cause)
 	z.deleteZxid = z.czxid + 1 // a lower bound, so that a late reply to a read does not restore the znode
