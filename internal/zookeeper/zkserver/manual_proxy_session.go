@@ -4,9 +4,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"io"
 	"sync"
-	"syscall"
 	"time"
 
 	"lockstep/internal/zookeeper/wire"
@@ -56,8 +54,7 @@ func (p *manualProxy) dial(ctx context.Context, d *zkclient.Dialer, req wire.Con
 
 // mayBeElecting reports whether a server has hung up on a connect request, as it does while it has no leader.
 func mayBeElecting(err error) bool {
-	hasHungUp := errors.Is(err, io.EOF) || errors.Is(err, syscall.ECONNRESET)
-	return hasHungUp && !errors.Is(err, zkclient.ErrUnknownSession)
+	return zkclient.Dropped(err) && !errors.Is(err, zkclient.ErrUnknownSession)
 }
 
 // dialEach sends a connect request to each server until one answers, starting with a different one on each call.
