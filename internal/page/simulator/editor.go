@@ -5,7 +5,6 @@ import (
 	"context"
 	"errors"
 	"regexp"
-	"strings"
 
 	"lockstep/internal/check"
 	"lockstep/internal/course/exercise"
@@ -13,6 +12,7 @@ import (
 	"lockstep/internal/i18n"
 	"lockstep/internal/page/pagedata"
 	"lockstep/internal/recipe"
+	"lockstep/internal/text/textfile"
 	"lockstep/scenarios"
 )
 
@@ -64,7 +64,7 @@ func (r *run) unedited() *scenarios.Recording {
 
 // editorText returns code as the editor shows it: translated, and with one kind of line break.
 func editorText(code string) string {
-	text, _ := i18n.TranslateRecipe(strings.NewReplacer("\r\n", "\n", "\r", "\n").Replace(code))
+	text, _ := i18n.TranslateRecipe(textfile.Decode(code))
 	return text
 }
 
