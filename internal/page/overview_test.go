@@ -57,7 +57,7 @@ func TestOverviewSummaryOpensAtItsColumnNames(t *testing.T) {
 	t.Parallel()
 	b := startBrowser(t)
 	b.open(uitest.Record(t, "failover"))
-	// Unless the page prevents it, the browser then scrolls to the end by itself, some frames later.
+	// The default action of End scrolls the page some frames later, which the position alone would seldom show.
 	expect(b, `addEventListener("keydown", event => { window.browserScrolls = !event.defaultPrevented; }), true`, true)
 	for _, w := range []window{shortPhone, smallPhone, phoneSideways} {
 		b.resize(w)
